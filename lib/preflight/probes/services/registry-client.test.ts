@@ -101,3 +101,17 @@ test('registry.login: a token server that says no JSON gives no token, and isnâ€
   const client = new RegistryClient(new URL(hub), open, { user: 'u', password: 'p' });
   expect((await client.ask('GET', '/v2/', {}, signal())).status).toBe(401);
 });
+
+test('registry.push: a check that is stopped waits until the registry has stored what it got, and sends nothing more', async () => {
+  const stop = new AbortController();
+  const seen: (string | undefined)[] = [];
+  const hub = await serveWith(({ url }) => {
+    seen.push(url);
+    stop.abort();
+    return { status: 201 };
+  });
+  const client = new RegistryClient(new URL(hub), open, null);
+  expect(await client.ask('PUT', '/v2/a/manifests/1', { body: '{}' }, stop.signal)).toMatchObject({ status: 201 });
+  await expect(client.ask('PUT', '/v2/a/manifests/2', { body: '{}' }, stop.signal)).rejects.toThrow(/abort/);
+  expect(seen).toEqual(['/v2/a/manifests/1']);
+});

@@ -55,11 +55,14 @@ export class RegistryClient {
   async #send(method: string, url: URL, asked: RegistryRequest, scope: string, signal: AbortSignal) {
     const authorization = this.headerFor(url.href, scope);
     const headers = { ...asked.headers, ...(authorization ? { authorization } : {}) };
-    const stream = await this.#open(url, signal);
+    signal.throwIfAborted();
+    // A registry goes on storing what it has got, also without a client. Only its answer says from when on that can be deleted.
+    const until = method === 'PUT' ? new AbortController().signal : signal;
+    const stream = await this.#open(url, until);
     return httpOver(
       stream,
       { method, path: url.pathname + url.search, host: url.host, headers, ...(asked.body ? { body: asked.body } : {}) },
-      signal,
+      until,
     );
   }
 

@@ -122,7 +122,7 @@ export class TestImage {
     const scope = this.#scope;
     const remove = () => this.#client.ask('DELETE', `${this.#path}/manifests/${this.digest}`, { scope }, signal);
     let answer = await remove();
-    // The registry may still be storing it, when the push was cut off a moment ago.
+    // The registry may still be storing it, when the connection of the push broke a moment ago.
     for (let tries = 0; answer.status === 404 && tries < 3; tries++) {
       await sleep(300, undefined, { signal });
       answer = await remove();
