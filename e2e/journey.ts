@@ -1,14 +1,22 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { stringify } from 'yaml';
+import type { SourceMeasure } from '@/components/plan-editor/use-measured-sources';
 import { type LabFacts, lab } from './lab';
 
 /** What a new user does, by role and label, from the one-time link to a plan that can be installed. */
 
 export const owner = { name: 'Olga Owner', email: 'owner@example.test', password: 'correct horse battery staple' };
 
-/** No page of a test measures real mirrors: the console would ask them by itself. A later route of the same address comes first. */
-export const measureNothing = (page: Page) =>
-  page.context().route('**/measure-sources', (route) => route.fulfill({ json: { questions: 0, measured: [] } }));
+/**
+ * No page of a test measures real mirrors: the console would ask them by itself. A later answer comes first. Not by a route of Playwright, which
+ * switches off the browser's cache: each page would fetch and compile all scripts again.
+ */
+export const answerMeasure = (page: Page, answer: SourceMeasure = { questions: 0, measured: [] }) =>
+  page.context().addInitScript((json) => {
+    const real = window.fetch;
+    window.fetch = async (...asked) =>
+      String(asked[0]).endsWith('/measure-sources') ? Response.json(json) : real(...asked);
+  }, answer);
 
 /** What is typed or pressed before a page's scripts are at work is lost. */
 export async function scriptsAtWork(page: Page): Promise<void> {
@@ -22,7 +30,7 @@ export async function reload(page: Page): Promise<void> {
 }
 
 export async function createOwner(page: Page, link: string): Promise<void> {
-  await measureNothing(page);
+  await answerMeasure(page);
   await page.goto(link);
   await page.getByLabel('Name', { exact: true }).fill(owner.name);
   await page.getByLabel('Email').fill(owner.email);
@@ -32,7 +40,7 @@ export async function createOwner(page: Page, link: string): Promise<void> {
 }
 
 export async function signIn(page: Page, url: string, who = owner as Pick<typeof owner, 'email' | 'password'>) {
-  await measureNothing(page);
+  await answerMeasure(page);
   await page.goto(`${url}/sign-in`);
   await page.getByLabel('Email').fill(who.email);
   await page.getByLabel('Password').fill(who.password);

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { planFromYaml } from '../lib/plan/plan-yaml';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, importPlan, newCredential, openStep, pageErrors, saved } from './journey';
+import { answerMeasure, createOwner, importPlan, newCredential, openStep, pageErrors, saved } from './journey';
 import { axeOn, picturesOf } from './looks';
 
 /** Whom the console asks for packages and images: measured, chosen, and a table of one's own. */
@@ -25,11 +25,13 @@ test.beforeAll(async ({ browser }) => {
   page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
   errors = pageErrors(page);
   await createOwner(page, running.ownerLink);
-  const measured = [
-    { name: 'china', answered: 4, milliseconds: 412 },
-    { name: 'original', answered: 3, milliseconds: 8000 },
-  ];
-  await page.context().route('**/measure-sources', (route) => route.fulfill({ json: { questions: 4, measured } }));
+  await answerMeasure(page, {
+    questions: 4,
+    measured: [
+      { name: 'china', answered: 4, milliseconds: 412 },
+      { name: 'original', answered: 3, milliseconds: 8000 },
+    ],
+  });
   await importPlan(page, running.url, plan);
 });
 test.afterAll(() => running.stop(page));

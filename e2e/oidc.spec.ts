@@ -1,6 +1,6 @@
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { freePort, type RunningConsole, startConsole } from './console';
-import { createOwner, measureNothing, owner } from './journey';
+import { answerMeasure, createOwner, owner } from './journey';
 import { axeOn, picturesOf } from './looks';
 import { client, startOidcServer } from './oidc-server';
 
@@ -72,7 +72,7 @@ test('the first account is the owner’s, by the link of the start', async () =>
   const page = await signInAs('wei');
   await expect(page.getByText('The first one is made by the link')).toBeVisible();
   const first = await visitor();
-  await measureNothing(first);
+  await answerMeasure(first);
   await createOwner(first, running.ownerLink);
 });
 

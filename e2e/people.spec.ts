@@ -1,6 +1,6 @@
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, measureNothing, owner, pageErrors, reload } from './journey';
+import { answerMeasure, createOwner, owner, pageErrors, reload } from './journey';
 import { axeOn, picturesOf } from './looks';
 
 /** An owner invites a person by a link, changes the role, gives a new password, and removes the account. */
@@ -14,7 +14,7 @@ let errors: string[];
 
 async function newPage(browser: Browser): Promise<Page> {
   const made = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  await measureNothing(made);
+  await answerMeasure(made);
   return made;
 }
 

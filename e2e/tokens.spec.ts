@@ -6,7 +6,7 @@ import { type APIRequestContext, expect, type Page, request, test } from '@playw
 import { testHost } from '../lib/hosts/testing';
 import { testKeyPair } from '../lib/store/testing-keys';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, measureNothing, pageErrors, reload } from './journey';
+import { answerMeasure, createOwner, pageErrors, reload } from './journey';
 import { axeOn, picturesOf } from './looks';
 import { shellSession } from './shell-session';
 
@@ -22,7 +22,7 @@ let script: APIRequestContext;
 test.beforeAll(async ({ browser }) => {
   running = await startConsole();
   page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  await measureNothing(page);
+  await answerMeasure(page);
   errors = pageErrors(page);
   await createOwner(page, running.ownerLink);
 });

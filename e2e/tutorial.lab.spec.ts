@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { Report } from '@/lib/preflight/result';
 import { type RunningConsole, startConsole } from './console';
-import { field, fillOverrides, givePrivateKey, measureNothing, planAddress, takeBundledKubernetes } from './journey';
+import { answerMeasure, field, fillOverrides, givePrivateKey, planAddress, takeBundledKubernetes } from './journey';
 import { type LabFacts, lab } from './lab';
 import { bundledImage, officialImage } from './rainbond';
 import { endsWell } from './run-log';
@@ -62,7 +62,7 @@ test.beforeAll(async ({ browser }) => {
   facts = await lab.facts(4);
   running = await startConsole();
   page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  await measureNothing(page);
+  await answerMeasure(page);
 });
 test.afterAll(async () => {
   if (process.env.SLIPWAY_E2E_KEEP || language === '') return;

@@ -3,7 +3,9 @@ import type { LaunchOptions } from '@playwright/test';
 
 /** Chromium as the tests start it: the system's, without the background traffic that a closed network refuses. */
 export function browserOptions(): LaunchOptions {
-  const known = ['/usr/bin/chromium', '/usr/bin/chromium-browser'].find((path) => existsSync(path));
+  const known = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium', '/usr/bin/chromium-browser'].find((path) =>
+    existsSync(path),
+  );
   return {
     executablePath: process.env.CHROMIUM_PATH ?? known,
     args: [
