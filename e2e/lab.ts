@@ -1,9 +1,16 @@
-import { execFile } from 'node:child_process';
+import { type ExecFileException, type ExecFileOptions, execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-const exec = promisify(execFile);
+/** The summary of all tests repeats an error's first line only: so that has the last words of the command. */
+const exec = (file: string, args: string[], options: ExecFileOptions = {}) =>
+  promisify(execFile)(file, args, { maxBuffer: 2 ** 24, ...options, encoding: 'utf8' }).catch(
+    (error: ExecFileException) => {
+      const said = `${error.stdout}${error.stderr}`.replace(/\s+/g, ' ');
+      throw new Error(`${file} ended with ${error.code}: ${said.slice(-450)}\n${error.message}`);
+    },
+  );
 
 /** What `lab plan` prints. */
 export type LabFacts = {
@@ -18,7 +25,7 @@ export type LabFacts = {
 /** The lab from outside the product: nothing here goes through Slipway. */
 export const lab = {
   async run(...args: string[]): Promise<string> {
-    const { stdout } = await exec('lab/lab', args, { maxBuffer: 16 * 1024 * 1024 });
+    const { stdout } = await exec('lab/lab', args);
     return stdout;
   },
   /** Waits until the tests beside these have no hosts any more, for what needs the whole machine. */
@@ -74,7 +81,7 @@ export const lab = {
   },
   /** Pulls the plug of the VIP's holder under load, switches it on again; the JSON line of `lab/cluster-failover`. */
   async failover(): Promise<Failover> {
-    const { stdout } = await exec('lab/cluster-failover', [], { maxBuffer: 16 * 1024 * 1024 });
+    const { stdout } = await exec('lab/cluster-failover', []);
     process.stdout.write(stdout);
     return JSON.parse(stdout.trim().split('\n').at(-1) ?? '');
   },
