@@ -73,7 +73,7 @@ export function stampOf(
 }
 
 /**
- * bash: `wait_for SECONDS WHAT COMMAND…` asks three times a second; COMMAND prints the state that it sees, and the last one is
+ * bash: `wait_for SECONDS WHAT COMMAND…` asks until it succeeds; COMMAND prints the state that it sees, and the last one is
  * in the error.
  */
 export const waitFor = scriptFile('lib/runbook/wait-for.sh');

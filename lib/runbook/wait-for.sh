@@ -1,5 +1,6 @@
 #!/bin/bash
-# `wait_for SECONDS WHAT COMMAND…` asks three times a second; COMMAND prints the state that it sees, and the last one is in the error.
+# `wait_for SECONDS WHAT COMMAND…` asks three times a second, and once a second when it takes long: each kubectl takes processor time from what is awaited.
+# COMMAND prints the state that it sees, and the last one is in the error.
 
 # Nodes that lack disk, memory or process numbers take no pods, whatever it is that was waited for: `node1 DiskPressure=True`.
 under_pressure() {
@@ -16,6 +17,6 @@ wait_for() {
       return 1
     fi
     if [ "$state" != "$said" ] && [ -n "$state" ]; then printf 'Waiting for %s: %s\n' "$what" "$(printf %s "$state" | tail -n 1)"; said=$state; fi
-    sleep 0.3
+    if [ $((until - SECONDS)) -gt $((seconds - 5)) ]; then sleep 0.3; else sleep 1; fi
   done
 }

@@ -7,6 +7,7 @@ import type { Plan, PlanHost } from '@/lib/plan/schema';
 import { CompileError } from '@/lib/runbook/compile-error';
 import { factsOf } from '@/lib/store/facts';
 import { getPlan } from '@/lib/store/plans';
+import { apiPause } from '../api-pause';
 import type { Prepared, Section } from '../prepared';
 import { compileRemoval } from './compile';
 import { refusedByForeign } from './foreign';
@@ -82,13 +83,17 @@ const awayOf = (plan: Plan, host: PlanHost, { nodes }: Look): string[] =>
 
 /** What stands against it, what is lost, what is good to know, what happens and the way back. */
 export function removalSections(plan: Plan, host: PlanHost, gone: boolean, look: Look, against: Refusal[]): Section[] {
+  const pause = gone ? [] : apiPause(plan);
   const sections: Section[] = [
     {
       title: { text: 'section.against' },
       lines: against.map(({ code, values }) => ({ text: `refused.${code}`, values })),
     },
     { title: { text: 'section.risks' }, lines: risksOf(plan, host, gone, look) },
-    { title: { text: 'section.notes' }, lines: notesOf(plan, host, gone, look, awayOf(plan, host, look)) },
+    {
+      title: { text: 'section.notes' },
+      lines: [...pause, ...notesOf(plan, host, gone, look, awayOf(plan, host, look))],
+    },
     { title: { text: 'section.happens' }, lines: stepsSaid(plan, host, gone), inOrder: true },
     {
       title: { text: 'section.back' },

@@ -50,7 +50,7 @@ in_use ${own}
 echo "The API server's certificate is valid until $(openssl x509 -noout -enddate -in ${pki}/apiserver.crt | cut -d= -f2)"`,
       outputs: index === 0 ? [adminKubeconfig(plan)] : [],
       deadlineSeconds: { act: 1500 },
-      estimateSeconds: 120,
+      estimateSeconds: 25,
     });
   });
   return runbookSchema.parse({

@@ -1,4 +1,5 @@
 import { hostsWithRole } from '@/lib/plan/schema';
+import { apiPause } from '../api-pause';
 import { installedByKubeadm } from '../installed-by-kubeadm';
 import type { Prepared } from '../prepared';
 import { compileRenewal } from './compile';
@@ -19,7 +20,7 @@ export async function prepareRenewal(planId: string): Promise<Prepared> {
     ...{ plan, revision, form: {}, runbook: compileRenewal(plan, ill) },
     sections: async () => [
       { title: { text: 'happens' }, lines, inOrder: true },
-      { title: { text: 'stays' }, lines: stays },
+      { title: { text: 'stays' }, lines: [...apiPause(plan), ...stays] },
     ],
   };
 }

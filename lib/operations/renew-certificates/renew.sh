@@ -1,6 +1,6 @@
 #!/bin/bash
-# New certificates for one control plane. Its components read them when they start, and each is well again before the next one stops. The kubelet starts a static pod anew when
-# its manifest has changed: so no manifest ever leaves its folder, and a run that breaks off leaves nothing switched off.
+# New certificates for one control plane. Its components read them when they start: they are ended, and the kubelet starts them again. So a run that breaks off leaves nothing
+# switched off. A changed manifest would do, too, but then the kubelet waits for its own API server before it starts etcd, until its Node is NotReady.
 : "${own?the address of this host}"
 : "${others?addresses of the other control planes, with spaces between}"
 . lib/runbook/wait-for.sh
@@ -17,9 +17,21 @@ well() { # the other control planes, which carry the cluster while this one star
     [ ! -f $manifests/etcd.yaml ] || etcd_votes "$address" || return 1
   done
 }
+process() { ss -ltnpH "sport = :$1" | grep -o 'pid=[0-9]*' | cut -d= -f2 | sort -u; } # PORT
+declare -A ports=([kube-apiserver]=6443 [kube-controller-manager]=10257 [kube-scheduler]=10259) before=()
+[ ! -f $manifests/etcd.yaml ] || ports[etcd]=2379
+all_listen() { # and none is a process of before
+  local component is
+  for component in "${!ports[@]}"; do
+    is=$(process "${ports[$component]}") || { echo "$component has not started yet"; return 1; }
+    [ "$is" != "${before[$component]:-}" ] || { echo "$component has not stopped yet"; return 1; }
+  done
+}
 # With expired certificates nobody answers anybody, and there is nothing to lose.
 if openssl x509 -noout -checkend 0 -in /etc/kubernetes/pki/apiserver.crt > /dev/null; then
-  wait_for 60 'the other control planes' well
+  wait_for 180 'the other control planes' well
+  # One that is starting, such as after a reboot, has read the old certificates and has no port yet to be found by.
+  wait_for 120 'the components of this host' all_listen || true
 fi
 
 kept=/var/lib/slipway/certificates/$now
@@ -29,29 +41,14 @@ echo "The certificates of before are kept in $kept"
 kubeadm certs renew all 2>&1 | uncoloured
 root_kubeconfig
 
-process() { ss -ltnpH "sport = :$1" | grep -o 'pid=[0-9]*' | sort -u; } # PORT
-again() { # PORT BEFORE: another process listens there than before
-  local is
-  is=$(process "$1") || { echo 'it has not started yet'; return 1; }
-  [ "$is" != "$2" ] || { echo 'it has not stopped yet'; return 1; }
-}
-healthy() { # COMPONENT
-  case $1 in
-    etcd) etcd_votes "$own" ;;
-    kube-apiserver) api_ready "$own:6443" ;;
-    *) return 0 ;;
-  esac
-}
-while read -r component port; do
-  [ -f "$manifests/$component.yaml" ] || continue
-  before=$(process "$port") || true
-  # written beside the folder: the kubelet reads whatever is in it
-  kubectl annotate --local --overwrite -f "$manifests/$component.yaml" "slipway.dev/certificates=$now" -o yaml < /dev/null > "/etc/kubernetes/.$component.yaml"
-  chmod 0600 "/etc/kubernetes/.$component.yaml"
-  mv "/etc/kubernetes/.$component.yaml" "$manifests/$component.yaml"
-  wait_for 240 "$component to start again" again "$port" "$before"
-  wait_for 120 "$component" healthy "$component"
-  echo "$component runs with the new certificates"
-done <<< $'etcd 2379\nkube-apiserver 6443\nkube-controller-manager 10257\nkube-scheduler 10259'
+for component in "${!ports[@]}"; do before[$component]=$(process "${ports[$component]}") || true; done
+xargs -r kill <<< "${before[*]}" || true
+# Requests end within moments. Watches, and what it wants to tell an etcd that has stopped, would keep the API server for up to a minute.
+server=${before[kube-apiserver]}
+[ -z "$server" ] || timeout 5 tail --pid="$server" -s 0.2 -f /dev/null || kill -KILL "$server" || true
+wait_for 360 'the components to start again' all_listen
+[ ! -f $manifests/etcd.yaml ] || wait_for 120 etcd etcd_votes "$own"
+wait_for 360 'the API server' api_ready "$own:6443"
+echo 'The components of this control plane run with the new certificates'
 # The newest copies only: each holds private keys.
 find /var/lib/slipway/certificates -mindepth 1 -maxdepth 1 -type d | sort | head -n -3 | xargs -r rm -rf

@@ -260,7 +260,7 @@ ${waitFor}
 wait_for 60 'the newer etcd' etcd_runs ${host.address} ${oldest}
 etcd_votes ${host.address}`,
     deadlineSeconds: { act: 1500 },
-    estimateSeconds: 100,
+    estimateSeconds: 40,
   });
 }
 
@@ -286,7 +286,7 @@ echo 'The control plane of ${host.name} is ${version}'`,
     // kubeadm renews its certificate, and the console's copy with it
     outputs: host === context.first ? [adminKubeconfig(upgrade.plan)] : [],
     deadlineSeconds: { act: 1500, verify: 150 },
-    estimateSeconds: 120,
+    estimateSeconds: 90,
   });
 }
 

@@ -1,14 +1,11 @@
 #!/bin/bash
 # The control plane of this host in the new version, by kubeadm of that version. When a component doesn't start, kubeadm puts the one of before back.
 : "${first?yes on the control plane that begins}"
-: "${own?address of this host}"
 : "${version?that it gets}"
 : "${tag?of the image of etcd that the plan names, or empty}"
-: "${ignored?checks that kubeadm skips, with commas between}"
 . lib/operations/upgrade-kubernetes/others-well.sh
-. lib/operations/upgrade-kubernetes/addresses-away.sh
+. lib/operations/upgrade-kubernetes/kubeadm-upgrade.sh
 . lib/operations/upgrade-kubernetes/etcd-tag.sh
-. lib/modules/distribution/kubeadm/kubeadm.sh
 
 upgrade=/var/lib/slipway/upgrade
 others_well
@@ -21,14 +18,7 @@ if [ ! -d "$upgrade/before-$version" ]; then
   echo "/etc/kubernetes of before is kept in $upgrade/before-$version"
 fi
 if [ "$first" = yes ]; then etcd_tag "$tag"; fi
-addresses_away
-if [ "$first" = yes ]; then
-  "$upgrade/kubeadm" upgrade apply "$version" --yes --ignore-preflight-errors="$ignored" 2>&1 | uncoloured
-else
-  "$upgrade/kubeadm" upgrade node --ignore-preflight-errors="$ignored" 2>&1 | uncoloured
-fi
-wait_for 120 'etcd' etcd_votes "$own"
-wait_for 120 'the API server' api_ready "$own:6443"
+kubeadm_upgrade "$upgrade/kubeadm" "$version"
 # its certificates are new, too
 root_kubeconfig
 # each of these has the whole database; the newest is enough

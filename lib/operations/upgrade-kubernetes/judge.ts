@@ -8,6 +8,7 @@ import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { isAtLeast, kubernetesMinor } from '@/lib/plan/version';
 import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Runbook } from '@/lib/runbook/runbook';
+import { apiPause } from '../api-pause';
 import type { Said, Section } from '../prepared';
 import { isNewMinor } from './compile';
 import type { DeprecatedApi } from './deprecated-apis';
@@ -141,6 +142,7 @@ function notesOf({ plan, version, look, index }: Upgrading): Said[] {
   const stays = bringsRuntime(index, look) ? next : containerd;
   const wanted = recommendedInsteadOf(stays, version);
   return [
+    ...apiPause(plan),
     ...waiting.map(
       ({ pod, budget, healthy, needed }): Said => ({ text: 'held.now', values: { pod, budget, healthy, needed } }),
     ),

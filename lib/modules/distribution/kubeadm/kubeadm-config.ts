@@ -66,7 +66,11 @@ function clusterConfiguration(context: Context): Document {
       serviceSubnet: kubernetes.serviceCidr,
       dnsDomain: kubernetes.clusterDomain,
     },
-    apiServer: { certSANs: [endpoint.address] },
+    apiServer: {
+      certSANs: [endpoint.address],
+      // Without it a server that stops keeps its watches, until the kubelet kills it after 30 s.
+      extraArgs: [{ name: 'shutdown-watch-termination-grace-period', value: '5s' }],
+    },
     controllerManager: { extraArgs: [{ name: 'node-cidr-mask-size', value: String(kubernetes.nodeCidrMaskSize) }] },
     etcd: etcdOf(context),
   };

@@ -7,6 +7,7 @@ import { quote } from '@/lib/text/quote';
 import type { EntryContext } from '../../module';
 import { lineOf, onExistingCluster } from '../../of-plan';
 import type { Vip } from './schema';
+import { apiCheck } from './vrrp';
 
 const configPath = '/etc/keepalived/keepalived.conf';
 const checkPath = '/etc/keepalived/check-api.sh';
@@ -92,8 +93,8 @@ const scripts = {
   api: () => `vrrp_script api {
   script ${checkPath}
   interval 1
-  timeout 3
-  fall 4
+  timeout ${apiCheck.timeoutSeconds}
+  fall ${apiCheck.fall}
   rise 1
 }`,
   gateway: (members: number) => `vrrp_script gateway {

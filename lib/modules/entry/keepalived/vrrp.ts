@@ -2,6 +2,9 @@ import type { Vip } from '@/lib/modules/entry/keepalived/schema';
 
 type Vrrp = Pick<Vip, 'advertIntervalSeconds' | 'vrrpVersion'>;
 
+/** A host gives the API's address away when its API server has failed so many checks in a row. */
+export const apiCheck = { fall: 4, timeoutSeconds: 3 };
+
 /**
  * How long a backup waits before it takes an address over from a master that went silent, in seconds: three missed adverts and a skew
  * by priority, (256 − priority) / 256. Version 2 counts the skew in seconds (RFC 3768 6.1), version 3 in advert intervals (RFC 5798 6.1).
