@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
-import { artifacts, createOwner, install, newCredential, pageErrors, planAddress, review, saved } from './journey';
+import { artifacts, createOwner, install, pageErrors, planAddress, planOfExisting, review, saved } from './journey';
 import { type LabFacts, lab } from './lab';
 import { planRainbond, rainbondRuns, startMysql, uninstallRainbond } from './rainbond';
 
@@ -20,7 +20,6 @@ let facts: LabFacts;
 let running: RunningConsole;
 let page: Page;
 let errors: string[];
-let kubeconfig = '';
 
 test.beforeAll(async ({ browser }) => {
   if (process.env.SLIPWAY_E2E_EXISTING !== '1') return;
@@ -31,7 +30,6 @@ test.beforeAll(async ({ browser }) => {
     facts = await lab.fresh(3);
     await run('bench/by-hand/cluster-up', [], { maxBuffer: 2 ** 26 });
   }
-  kubeconfig = await lab.ssh(facts.hosts[0]?.name ?? '', 'cat /etc/kubernetes/admin.conf');
   running = await startConsole();
   page = await browser.newPage();
   errors = pageErrors(page);
@@ -46,31 +44,9 @@ test.afterEach(() => {
   expect(errors).toEqual([]);
 });
 
-const dialog = () => page.getByRole('dialog', { name: 'Existing cluster' });
-
 test('its kubeconfig, through a node by SSH, becomes a plan', async () => {
   test.setTimeout(3 * 60_000);
-  const [first] = facts.hosts;
-  await page.getByRole('button', { name: /Existing cluster/ }).click();
-  await dialog().getByLabel('Cluster name').fill('by-hand');
-  await dialog().getByLabel('kubeconfig', { exact: true }).fill(kubeconfig);
-  await dialog().getByRole('radio', { name: 'Through a node, by SSH' }).click();
-  await dialog()
-    .getByLabel('Address of a node')
-    .fill(first?.address ?? '');
-  await dialog()
-    .getByLabel('Port')
-    .fill(String(first?.port ?? 22));
-  await newCredential(page, { name: 'lab', password: facts.ssh.password }, dialog().getByLabel('Credential'));
-  await dialog().getByRole('button', { name: 'Read the cluster' }).click();
-  await dialog()
-    .getByRole('button', { name: /^Accept / })
-    .click();
-  const found = dialog().getByRole('region', { name: 'What was found' });
-  await expect(found.getByRole('heading')).toContainText('3 nodes', { timeout: 30_000 });
-  await expect(found).toContainText('helm runs here');
-  await dialog().getByRole('button', { name: 'Create plan' }).click();
-  await page.waitForURL(/\/plans\/[0-9a-f-]{36}/, { timeout: 30_000 });
+  await planOfExisting(page, facts, 3);
 });
 
 test('its API server answers the preflight', async () => {

@@ -201,6 +201,27 @@ export async function onlinePlanForLab(
   await saved(page);
 }
 
+/** From the empty page of plans to the plan `by-hand` of the cluster that the lab's first hosts are, through the first one by SSH. */
+export async function planOfExisting(page: Page, facts: LabFacts, nodes: number): Promise<void> {
+  const dialog = page.getByRole('dialog', { name: 'Existing cluster' });
+  const kubeconfig = await lab.ssh('node1', 'cat /etc/kubernetes/admin.conf');
+  const [first] = facts.hosts;
+  await page.getByRole('button', { name: /Existing cluster/ }).click();
+  await dialog.getByLabel('Cluster name').fill('by-hand');
+  await dialog.getByLabel('kubeconfig', { exact: true }).fill(kubeconfig);
+  await dialog.getByRole('radio', { name: 'Through a node, by SSH' }).click();
+  await dialog.getByLabel('Address of a node').fill(first?.address ?? '');
+  await dialog.getByLabel('Port').fill(String(first?.port ?? 22));
+  await newCredential(page, { name: 'lab', password: facts.ssh.password }, dialog.getByLabel('Credential'));
+  await dialog.getByRole('button', { name: 'Read the cluster' }).click();
+  await dialog.getByRole('button', { name: /^Accept / }).click();
+  const found = dialog.getByRole('region', { name: 'What was found' });
+  await expect(found.getByRole('heading')).toContainText(`${nodes} node`, { timeout: 30_000 });
+  await expect(found).toContainText('helm runs here');
+  await dialog.getByRole('button', { name: 'Create plan' }).click();
+  await page.waitForURL(/\/plans\/[0-9a-f-]{36}/, { timeout: 30_000 });
+}
+
 async function hostsForLab(page: Page, facts: LabFacts, name: string): Promise<void> {
   await newEmptyPlan(page, name);
   await pasteHosts(

@@ -52,6 +52,10 @@ export const lab = {
   async kubectl(node: string, args: string): Promise<string> {
     return lab.ssh(node, `kubectl --kubeconfig /etc/kubernetes/admin.conf ${args}`);
   },
+  /** `node1 Ready` and so on, as that host is told. */
+  async nodes(node = 'node1'): Promise<string[]> {
+    return (await lab.kubectl(node, "get nodes --no-headers | awk '{print $1, $2}'")).trim().split('\n');
+  },
   /** Which of these hosts has the address now. */
   async holderOf(names: string[], address: string): Promise<string | undefined> {
     const has = await Promise.all(names.map((name) => lab.ssh(name, 'ip -4 -o address')));

@@ -36,9 +36,6 @@ test.afterAll(async () => {
 });
 
 const planPage = () => planAddress(page);
-const nodesBy = async (node: string) =>
-  (await lab.kubectl(node, "get nodes --no-headers | awk '{print $1, $2}'")).trim().split('\n');
-
 const startButton = () => page.getByRole('button', { name: 'Remove a host…' });
 
 test('three hosts are a cluster', async () => {
@@ -53,7 +50,7 @@ test('three hosts are a cluster', async () => {
 test('a host that is lost leaves etcd, the nodes, and the plan', async () => {
   test.setTimeout(8 * 60_000);
   await lab.run('kill', 'node3');
-  await expect.poll(() => nodesBy('node1'), { timeout: 120_000 }).toContain('node3 NotReady');
+  await expect.poll(() => lab.nodes('node1'), { timeout: 120_000 }).toContain('node3 NotReady');
   await reviewRemoval(page, planPage(), 'node3');
   await expect(page.getByText('node3 can’t be reached by SSH').first()).toBeVisible();
   await expect(startButton()).toBeDisabled();
@@ -61,7 +58,7 @@ test('a host that is lost leaves etcd, the nodes, and the plan', async () => {
   await expect(startButton()).toBeEnabled({ timeout: 30_000 });
   await startRemoval(page, 'lab', 'node3');
   await endsWell(page, page.getByText('node3 has left the cluster'), 6 * 60_000);
-  expect(await nodesBy('node1')).toEqual(['node1 Ready', 'node2 Ready']);
+  expect(await lab.nodes('node1')).toEqual(['node1 Ready', 'node2 Ready']);
   expect(await lab.ssh('node1', 'cat /etc/hosts /etc/keepalived/keepalived.conf')).not.toContain(
     facts.hosts[2]?.address,
   );
@@ -83,7 +80,7 @@ test('the first control plane leaves while it runs; a budget holds it up, and sa
   await startRemoval(page, 'lab', 'node1');
   await held.released(page);
   await endsWell(page, page.getByText('node1 has left the cluster'), 7 * 60_000);
-  expect(await nodesBy('node2')).toEqual(['node2 Ready']);
+  expect(await lab.nodes('node2')).toEqual(['node2 Ready']);
   expect(await lab.apiReady(facts)).toBe(true);
   const left = await lab.ssh(
     'node1',
@@ -103,7 +100,7 @@ test('an install of what is left finds everything as it should be', async () => 
     page.getByText('Nothing had to be changed').or(page.getByText(/^Kubernetes runs on/)),
     4 * 60_000,
   );
-  expect(await nodesBy('node2')).toEqual(['node2 Ready']);
+  expect(await lab.nodes('node2')).toEqual(['node2 Ready']);
 });
 
 test('the page threw no error of its own', () => {

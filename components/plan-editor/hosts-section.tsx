@@ -14,6 +14,7 @@ import { moveToDomain } from '@/lib/plan/edits/domains';
 import { commonHops, setHops } from '@/lib/plan/edits/hops';
 import { removeHosts } from '@/lib/plan/edits/hosts';
 import { hasRole, setRole } from '@/lib/plan/edits/set-role';
+import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import type { PlanHost, Role } from '@/lib/plan/schema';
 import { isReachedBySsh } from '@/lib/plan/ssh-hosts';
 import { AssignOffer } from './assign-offer';
@@ -69,7 +70,7 @@ export function HostsSection() {
       {scanningAsked && (
         <ScanHosts open={scanning} onClose={() => setScanning(false)} onAdded={() => setPasting(false)} />
       )}
-      {existing ? (
+      {!isKubeadmCluster(plan) ? (
         <Quiet>{t('asItIs')}</Quiet>
       ) : pasting && !readOnly ? (
         <PasteHosts
@@ -89,13 +90,14 @@ export function HostsSection() {
           <Button disabled={readOnly} onClick={() => setScanning(true)}>
             {scanText('act')}
           </Button>
-          {plan.hosts.length > 0 && (
+          {plan.hosts.length > 0 && !existing && (
             <Button disabled={readOnly} onClick={() => setAssigning(true)}>
               {assign('act')}
             </Button>
           )}
         </div>
       )}
+      {existing && isKubeadmCluster(plan) && <Quiet>{t('joinedLater')}</Quiet>}
       {offered && !existing && <AssignOffer onShow={() => setAssigning(true)} onDismiss={() => setOffer('never')} />}
       {assigningAsked && (
         <AssignDialog

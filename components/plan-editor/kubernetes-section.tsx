@@ -3,6 +3,7 @@ import { useTranslations } from 'next-intl';
 import { firstNetwork, onExistingCluster } from '@/lib/modules/of-plan';
 import { bundleVersions } from '@/lib/plan/bundle-versions';
 import type { Component } from '@/lib/plan/component-releases';
+import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import type { Plan } from '@/lib/plan/schema';
 import { ComponentFields } from './component-fields';
 import { useEditor, usePlan } from './editor-context';
@@ -56,7 +57,8 @@ export function KubernetesSection() {
         />
         {!existing && <Ranges set={set} />}
       </TwoFields>
-      {existing ? <Quiet>{t('asItIs')}</Quiet> : <MadeCluster />}
+      {existing && <Quiet>{t('asItIs')}</Quiet>}
+      {isKubeadmCluster(plan) && <Overrides existing={existing} />}
       {fetched.length > 0 && <ComponentFields components={fetched} />}
     </>
   );
@@ -102,8 +104,8 @@ function Ranges({ set }: { set: SetKubernetes }) {
   );
 }
 
-/** What is chosen and configured of a cluster that Slipway makes. */
-function MadeCluster() {
+/** For hosts that Slipway sets up. */
+function Overrides({ existing }: { existing: boolean }) {
   const t = useTranslations('editor.kubernetes');
   const { kubernetes } = usePlan();
   const { edit } = useEditor();
@@ -119,7 +121,7 @@ function MadeCluster() {
     <div style={{ display: 'flex', flexDirection: 'column', gap: 12 }}>
       <div>
         <h2>{t('overrides')}</h2>
-        <Quiet>{t('overridesText')}</Quiet>
+        <Quiet>{t(existing ? 'overridesOfAdded' : 'overridesText')}</Quiet>
       </div>
       <OverrideEditor
         path="kubernetes.overrides.kubeadm"

@@ -1,3 +1,4 @@
+import { prepareJoin } from './add-hosts/prepare';
 import { prepareBackup } from './back-up-etcd/prepare';
 import { prepareMysqlBackup } from './back-up-mysql/prepare';
 import { prepareDefragmentation } from './defragment-etcd/prepare';
@@ -29,6 +30,7 @@ const prepares: Record<OperationName, Prepare<never>> = {
   'defragment-etcd': prepareDefragmentation,
   'back-up-mysql': prepareMysqlBackup,
   'restore-mysql': prepareMysqlRestore,
+  'add-hosts': prepareJoin,
   'remove-host': prepareRemoval,
   'upgrade-kubernetes': prepareUpgrade,
   'upgrade-rainbond': prepareRainbondUpgrade,

@@ -1,3 +1,4 @@
+import { addHosts } from './add-hosts/operation';
 import { backUpEtcd } from './back-up-etcd/operation';
 import { backUpMysql } from './back-up-mysql/operation';
 import { defragmentEtcd } from './defragment-etcd/operation';
@@ -26,6 +27,7 @@ const all = {
   'defragment-etcd': defragmentEtcd,
   'back-up-mysql': backUpMysql,
   'restore-mysql': restoreMysql,
+  'add-hosts': addHosts,
   'remove-host': removeHost,
   'upgrade-kubernetes': upgradeKubernetes,
   'upgrade-rainbond': upgradeRainbond,

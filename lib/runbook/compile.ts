@@ -2,8 +2,10 @@ import type { DistributionSteps } from '@/lib/modules/module';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import type { FactsByHost } from '@/lib/plan/facts';
 import { helmHostOf } from '@/lib/plan/helm-host';
+import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import { planUnsupported } from '@/lib/plan/rules/installable';
 import type { Plan } from '@/lib/plan/schema';
+import { compileAdoption } from './compile-adoption';
 import { CompileError } from './compile-error';
 import { type Context, contextOf, type Target } from './context';
 import { withDownloads } from './downloads';
@@ -90,6 +92,7 @@ function compileSteps(plan: Plan, facts: FactsByHost, bundle: BundleIndex, planI
   if (refused) throw new CompileError('unsupported', { path: refused.path ?? '', choice: `${refused.values.choice}` });
   const distribution = distributionSteps(plan);
   if (!distribution) {
+    if (plan.rainbond.kind === 'none' && isKubeadmCluster(plan)) return compileAdoption(plan);
     const target = existingTarget(plan, facts, bundle);
     const entries = entrySteps(plan).map((entry) => entry.onExisting(plan, target.runner.host, facts, bundle));
     const services = serviceSteps({ ...target, bundle, ...reachedHosts(target, facts) });

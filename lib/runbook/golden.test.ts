@@ -15,6 +15,7 @@ import { goldenRunbook as compiled } from './testing';
 const golden = join(import.meta.dirname, 'golden');
 /** Cases that have only the files that differ from those of another case. */
 const like: Partial<Record<string, string>> = {
+  'add-hosts': 'three-hosts-debian',
   'etcd-hosts': 'three-hosts-debian',
   'existing-vip': 'rainbond-online',
   'external-nfs': 'rainbond-6',
@@ -29,6 +30,7 @@ const like: Partial<Record<string, string>> = {
   'rainbond-6-mirror': 'rainbond-6',
   'rainbond-three-hosts': 'rainbond-6',
   'shared-vip': 'vrrp-password',
+  'upgrade-existing': 'upgrade-kubernetes',
   'vrrp-password': 'three-hosts-debian',
 };
 /** The files that a case has. */
@@ -167,7 +169,7 @@ describe.each(cases)('%s', (name) => {
 
   test('bash can read every script', () => {
     const scripts = scriptsOf(name);
-    expect(scripts.length).toBeGreaterThan(5);
+    expect(scripts.length).toBeGreaterThan(compiled(name).steps.length > 1 ? 5 : 2);
     const { stderr } = spawnSync('bash', ['-c', 'for script; do bash -n "$script"; done', 'bash', ...scripts], {
       cwd: scratch,
       encoding: 'utf8',

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { compileJoin } from '@/lib/operations/add-hosts/compile';
 import { compileRemoval } from '@/lib/operations/remove-host/compile';
 import { compileMysqlRestore } from '@/lib/operations/restore-mysql/compile';
 import { compileUpgrade } from '@/lib/operations/upgrade-kubernetes/compile';
@@ -50,11 +51,13 @@ export function goldenRunbook(name: string): Runbook {
     const accepted = { alone: ['default/by-hand'], forced: ['web/shop-0'], volumes: ['pvc-1 of web/data-shop-0'] };
     return compileRemoval({ plan, facts, host, runner, gone: false, away: [], ...accepted });
   }
-  if (name === 'upgrade-kubernetes') {
+  if (name === 'add-hosts')
+    return compileJoin({ planId: '', plan, facts, bundle: goldenBundle(), names: ['node-2', 'node-4'] });
+  if (name === 'upgrade-kubernetes' || name === 'upgrade-existing') {
     const accepted = { 'node-4': { alone: ['default/by-hand'], forced: ['web/shop-0'] } };
     const etcd = { oldest: '3.6.11', tag: '3.6.17-0' };
-    const known = { plan, facts, bundle: goldenBundle(name), now: 'v1.36.3', etcd };
-    return compileUpgrade({ ...known, runtime: true, atOnce: 2, accepted });
+    const known = { plan, facts, bundle: goldenBundle('upgrade-kubernetes'), now: 'v1.36.3', etcd };
+    return compileUpgrade({ ...known, runtime: name === 'upgrade-kubernetes', atOnce: 2, accepted });
   }
   if (name === 'upgrade-rainbond') return compileRainbondUpgrade(plan, facts, goldenBundle());
   if (name === 'restore-mysql') {

@@ -1,11 +1,9 @@
-import { parse } from 'yaml';
-import { z } from 'zod';
 import { madeCluster } from '@/lib/cluster/installed';
 import { openMade } from '@/lib/cluster/open-reader';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
-import { KubernetesApiError } from '@/lib/kubernetes/api-error';
 import { serverOf } from '@/lib/kubernetes/server-of';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { kubeadmSettings } from '../kubeadm-settings';
 import type { Refusal } from './judge';
 
 /** What the plan doesn't say of a cluster of kubeadm that was there before it. */
@@ -18,33 +16,15 @@ export type Foreign = {
   server: string;
 };
 
-const settingsSchema = z.object({
-  controlPlaneEndpoint: z.string().default(''),
-  etcd: z
-    .object({
-      local: z.object({ dataDir: z.string().startsWith('/').default('/var/lib/etcd') }).nullish(),
-      external: z.unknown().optional(),
-    })
-    .default({}),
-});
-
-type ConfigMap = { data?: { ClusterConfiguration?: string } };
-
-/** kubeadm's own notes of the cluster; null when there are none. @throws KubernetesApiError */
+/** Null where kubeadm left no notes. @throws KubernetesApiError */
 export async function readSettings(api: Pick<ApiClient, 'get'>): Promise<Omit<Foreign, 'server'> | null> {
-  try {
-    const { data } = await api.get<ConfigMap>('/api/v1/namespaces/kube-system/configmaps/kubeadm-config');
-    const { success, data: settings } = settingsSchema.safeParse(parse(data?.ClusterConfiguration ?? ''));
-    if (!success) return null;
-    const { controlPlaneEndpoint, etcd } = settings;
-    return {
-      endpoint: controlPlaneEndpoint.replace(/:\d+$/, ''),
-      etcdData: etcd.external ? null : (etcd.local?.dataDir ?? '/var/lib/etcd'),
-    };
-  } catch (error) {
-    if (error instanceof KubernetesApiError && error.code === 'not-found') return null;
-    throw error;
-  }
+  const settings = await kubeadmSettings(api);
+  if (!settings) return null;
+  const { controlPlaneEndpoint, etcd } = settings;
+  return {
+    endpoint: controlPlaneEndpoint.replace(/:\d+$/, ''),
+    etcdData: etcd.external ? null : (etcd.local?.dataDir ?? '/var/lib/etcd'),
+  };
 }
 
 /** @throws HostError, KubernetesApiError */

@@ -1,5 +1,6 @@
-import { kubelet } from '@/lib/modules/distribution/kubeadm/kubelet';
+import { installation, kubelet } from '@/lib/modules/distribution/kubeadm/kubelet';
 import { instancesOf } from '@/lib/modules/entry/keepalived/host';
+import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import type { FactsByHost } from '@/lib/plan/facts';
 import { ignoredPreflightErrors, overriddenCluster } from '@/lib/plan/kubeadm-overrides';
@@ -12,7 +13,7 @@ import { containerRuntime } from '@/lib/runbook/kubernetes/container-runtime';
 import { importImages } from '@/lib/runbook/kubernetes/images';
 import { adminKubeconfig } from '@/lib/runbook/kubernetes/kubeconfig';
 import { hasZstd } from '@/lib/runbook/kubernetes/packages';
-import { verifyNetwork, verifyNodes } from '@/lib/runbook/kubernetes/verify';
+import { nodesParameters, verifyNetwork, verifyNodes } from '@/lib/runbook/kubernetes/verify';
 import { withoutMilestones } from '@/lib/runbook/milestones';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { podNetwork } from '@/lib/runbook/services';
@@ -85,18 +86,10 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
   const ownNodes = inTurn(controlPlanes, lastOf(planes), (each) => node(upgrade, context, each, each));
   const nodes = [...ownNodes, ...workerSteps(upgrade, context, workers, lastOf(ownNodes))];
   const opened = nodes.filter(({ action }) => action === 'upgrade-return').map(idOf);
-  const { steps: networkSteps, namespaces, probeImage } = podNetwork(context);
-  const ownIds = new Set(networkSteps.map(idOf));
-  const network = networkSteps.map((each) => {
-    const own = each.needs.filter((id) => ownIds.has(id));
-    return { ...each, needs: own.length > 0 ? own : [...opened, ...copies.map(idOf)] };
-  });
-  const pods = { ...verifyNodes(context), needs: network.map(idOf) };
-  // Proved for these nodes before, but not for what they run now.
-  const proof = { ...verifyNetwork(context, probeImage), needs: [pods.id], observe: `${scriptHead}exit 1\n` };
+  const { steps: network, namespaces } = networkOf(context, [...opened, ...copies.map(idOf)]);
   const steps = [
     ...[...images, ...programs, ...checks, ...backup, ...etcds, ...planes, ...copies, ...nodes],
-    ...[...network, pods, proof, verify(context, proof.id)],
+    ...[...network, verify(context, lastOf(network))],
   ];
   return withDownloads(
     runbookSchema.parse({
@@ -119,6 +112,21 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
 
 const idOf = ({ id }: Step): string => id;
 const lastOf = (steps: Step[]): string[] => steps.slice(-1).map(idOf);
+
+/** The pod network and its proof. That of a cluster that was there before is its owner's. */
+function networkOf(context: Context, needs: string[]): { steps: Step[]; namespaces: string[] } {
+  if (onExistingCluster(context.plan)) return { steps: [{ ...verifyNodes(context), needs }], namespaces: [] };
+  const { steps, namespaces, probeImage } = podNetwork(context);
+  const ownIds = new Set(steps.map(idOf));
+  const network = steps.map((each) => {
+    const own = each.needs.filter((id) => ownIds.has(id));
+    return { ...each, needs: own.length > 0 ? own : needs };
+  });
+  const pods = { ...verifyNodes(context), needs: network.map(idOf) };
+  // Proved for these nodes before, but not for what they run now.
+  const proof = { ...verifyNetwork(context, probeImage), needs: [pods.id], observe: `${scriptHead}exit 1\n` };
+  return { steps: [...network, pods, proof], namespaces };
+}
 
 /** Steps of one host after those of the one before it. */
 function inTurn(hosts: Target[], needs: string[], stepsOf: (host: Target) => Step[]): Step[] {
@@ -194,7 +202,7 @@ function check(context: Context, host: Target): Step {
     observe: 'exit 1',
     act: script('check', {
       ...{ version, planes: planesOf(context), pause: artifactsFor(context, host).pause },
-      names: context.hosts.map(({ name }) => name).join(' '),
+      ...nodesParameters(context),
       first: host === context.first ? 'yes' : 'no',
       config: '/run/slipway/upgrade-check/kubeadm.yaml',
     }),
@@ -338,9 +346,27 @@ echo ${quote(`${host.name} is Ready with ${version}`)}`,
   return steps.map((each, index) => ({ ...each, needs: lastOf(steps.slice(0, index)) }));
 }
 
+/** For a host that Slipway didn't set up: the programs alone, without the units of an install. */
+function programsOnly(context: Context, host: Target): Step {
+  const { version } = context.plan.kubernetes;
+  const { uploads, install } = installation(context, host);
+  const look = `found=$("/proc/$(systemctl show kubelet -p MainPID | cut -d= -f2)/exe" --version 2> /dev/null) || found='not running'`;
+  return step({
+    ...{ action: 'kubelet', host: host.name, phase: 'upgrade-nodes', needs: [], uploads },
+    observe: `${look}
+[ "$found" = 'Kubernetes ${version}' ] || exit 1`,
+    act: `${script('kubelet-unit')}
+${install}
+start_local_kubelet`,
+    verify: `${look}
+[ "$found" = 'Kubernetes ${version}' ] || { echo "The kubelet is $found, needed ${version}: see journalctl -u kubelet" >&2; exit 1; }`,
+    estimateSeconds: 3,
+  });
+}
+
 /** The install's own step, so that a later install finds what it would have made. */
 function newKubelet(context: Context, host: Target, newMinor: boolean): Step {
-  const made = kubelet(context, host);
+  const made = onExistingCluster(context.plan) ? programsOnly(context, host) : kubelet(context, host);
   const own = made.act.slice(scriptHead.length);
   const around = (before: string, after = '') => ({
     ...made,
@@ -356,14 +382,14 @@ function newKubelet(context: Context, host: Target, newMinor: boolean): Step {
   return around(`${script('around-kubelet', entryParameters(context, host))}\nbefore_kubelet`, 'after_kubelet\n');
 }
 
-function verify(context: Context, before: string): Step {
+function verify(context: Context, needs: string[]): Step {
   const { first, hosts, plan } = context;
   const { version } = plan.kubernetes;
   const made = step({
     action: 'upgrade-verify',
     host: first.name,
     phase: 'verify',
-    needs: [before],
+    needs,
     observe: 'exit 1',
     act: "echo 'Looking at the versions of all hosts'",
     verify: `${script('gate', { planes: planesOf(context) })}

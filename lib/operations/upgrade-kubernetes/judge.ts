@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Installed } from '@/lib/cluster/installed';
+import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { bundleVersions } from '@/lib/plan/bundle-versions';
 import { recommendedInsteadOf } from '@/lib/plan/containerd-lines';
@@ -20,6 +21,7 @@ export const refusalCodes = [
   'no-cluster',
   'not-ours',
   'etcd-apart',
+  'no-containerd',
   'changed',
   'unasked',
   'no-bundle',
@@ -127,9 +129,9 @@ export function risksOf({ plan, version, look }: Pick<Upgrading, 'plan' | 'versi
   ];
 }
 
-/** Whether the bundle's containerd takes the place of the one that runs: never an older one. */
-export const bringsRuntime = (index: BundleIndex, { containerd }: UpgradeLook): boolean =>
-  isAtLeast(bundleVersions(index).containerd ?? '', containerd) === true;
+/** Whether the bundle's containerd takes the place of the one that runs: never an older one, nor one that Slipway didn't set up. */
+export const bringsRuntime = ({ plan, index, look }: Pick<Upgrading, 'plan' | 'index' | 'look'>): boolean =>
+  !onExistingCluster(plan) && isAtLeast(bundleVersions(index).containerd ?? '', look.containerd) === true;
 
 function notesOf({ plan, version, look, index }: Upgrading): Said[] {
   const { running, drains, containerd, helm, since, strangers } = look;
@@ -138,8 +140,9 @@ function notesOf({ plan, version, look, index }: Upgrading): Said[] {
   const waiting = leaving.flatMap(({ held }) => held).filter(({ why }) => why === 'now');
   const pinned = leaving.flatMap(({ volumes }) => volumes).filter(({ claim }) => claim !== '');
   const local = leaving.flatMap((drain) => drain.local);
+  const existing = onExistingCluster(plan);
   const next = bundleVersions(index).containerd ?? '';
-  const stays = bringsRuntime(index, look) ? next : containerd;
+  const stays = bringsRuntime({ plan, index, look }) ? next : containerd;
   const wanted = recommendedInsteadOf(stays, version);
   return [
     ...apiPause(plan),
@@ -172,7 +175,8 @@ function notesOf({ plan, version, look, index }: Upgrading): Said[] {
       ? [{ text: 'note.strangers', values: { hosts: strangers, count: strangers.length } }]
       : []),
     ...(newMinor ? [{ text: 'note.changes', values: { minor: `1.${kubernetesMinor(version)}` } }] : []),
-    ...(next !== containerd
+    ...(existing ? [{ text: 'note.programs' }, { text: 'note.yours' }] : []),
+    ...(next !== containerd && !existing
       ? [{ text: stays === next ? 'note.containerd' : 'note.olderContainerd', values: { found: containerd, next } }]
       : []),
     ...(wanted === null ? [] : [{ text: 'note.recommended', values: { found: stays, wanted, version } }]),
@@ -221,7 +225,7 @@ function stepsSaid({ plan, version, look, runbook }: Upgrading): Said[] {
     ...(workers > 0
       ? [line('workers', { count: workers, atOnce: Math.max(1, Math.min(look.atOnce, workers - 1)) })]
       : []),
-    line('network'),
+    line(onExistingCluster(plan) ? 'pods' : 'network'),
     line('plan'),
   ];
 }

@@ -9,6 +9,7 @@ import { selects } from '@/lib/kubernetes/label-selector';
 import { amount, podRequests } from '@/lib/kubernetes/pod-requests';
 import { hostsWithRole, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { isAtLeast } from '@/lib/plan/version';
+import { type KubeadmSettings, kubeadmSettings } from '../kubeadm-settings';
 import { problemOf } from '../problem-of';
 import { type Look, lookAt } from '../remove-host/look';
 import { type Asked, type DeprecatedApi, type HelmRelease, helmReleases, readAsked, whoUses } from './deprecated-apis';
@@ -34,7 +35,9 @@ export type UpgradeLook = {
   helm: HelmRelease[] | null;
 };
 
-export type UpgradeReading = { ok: true; look: UpgradeLook } | { ok: false; problem: string };
+export type UpgradeReading =
+  | { ok: true; look: UpgradeLook; settings: KubeadmSettings | null }
+  | { ok: false; problem: string };
 
 const deadlineMs = 15_000;
 const connectMs = 5_000;
@@ -46,7 +49,7 @@ export async function readCluster(made: MadeCluster): Promise<UpgradeReading> {
     const { api, close } = await openMade(made);
     try {
       const asked = Promise.all(hostsWithRole(plan, 'control-plane').map((host) => askedOf(host, made.kubeconfig)));
-      return { ok: true, look: await lookForUpgrade(api, plan, await asked) };
+      return { ok: true, look: await lookForUpgrade(api, plan, await asked), settings: await kubeadmSettings(api) };
     } finally {
       await close();
     }

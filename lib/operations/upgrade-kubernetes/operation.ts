@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { distributionOf } from '@/lib/modules/of-plan';
+import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import type { Operation } from '../operation';
 
-/** A newer patch or the next minor of Kubernetes, on every host of a cluster that an install of Slipway made. */
+/** A newer patch or the next minor of Kubernetes, on every host of a cluster of kubeadm. */
 export const upgradeKubernetes = {
   name: 'upgrade-kubernetes',
   permission: 'run:start',
@@ -14,7 +14,7 @@ export const upgradeKubernetes = {
   }),
   danger: 'typed',
   back: 'cluster',
-  offered: ({ plan }) => distributionOf(plan).made,
+  offered: ({ plan }) => isKubeadmCluster(plan),
   leaves: 'newer-versions',
   outcome: ({ planId, steps }) => ({
     values: { version: steps.find(({ action }) => action === 'upgrade-verify')?.title.values.version ?? '' },

@@ -2,10 +2,11 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import type { Plan } from '@/lib/plan/schema';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
+import { withSettings } from '../kubeadm-settings';
 import type { UpgradeReading } from './look';
 import { upgradeKubernetes } from './operation';
 import { prepareUpgrade } from './prepare';
-import type { Supplies } from './supplies';
+import { kubernetesArtifacts, type Supplies } from './supplies';
 
 const { plan: wanted, facts } = goldenInput('upgrade-kubernetes');
 const plan: Plan = { ...wanted, kubernetes: { ...wanted.kubernetes, version: 'v1.36.3' } };
@@ -35,10 +36,11 @@ const look = {
   ...{ etcd: '3.6.8', containerd: '2.3.7', ill: [] as string[], strangers: [], drains: {}, atOnce: 1 },
   ...{ deprecated: [], since: 0, helm: [] },
 };
+const settings = { controlPlaneEndpoint: '10.0.0.100:6443', etcd: {} };
 const bundle = (index: BundleIndex): Supplies => ({ ok: true, index });
 
 beforeEach(() => {
-  const reading: UpgradeReading = { ok: true, look };
+  const reading: UpgradeReading = { ok: true, settings, look };
   Object.assign(known, { installed: { plan, uninstalledBy: null }, newest: plan, reading, supplies: bundle(next) });
 });
 const prepared = (form: object = {}) => prepareUpgrade('p', upgradeKubernetes.form.parse(form));
@@ -64,12 +66,15 @@ const withoutNewerEtcd = {
 test.each([
   { code: 'no-cluster', change: { installed: null } },
   { code: 'not-ours', change: { newest: { ...plan, kubernetes: { ...plan.kubernetes, distribution: 'existing' } } } },
+  { code: 'not-ours', change: { reading: { ok: true, look, settings: null } } },
+  { code: 'etcd-apart', change: { reading: { ok: true, look, settings: { etcd: { external: {} } } } } },
+  { code: 'no-containerd', change: { reading: { ok: true, settings, look: { ...look, containerd: '' } } } },
   { code: 'changed', change: { newest: { ...plan, hosts: plan.hosts.slice(1) } } },
   { code: 'unasked', change: { reading: { ok: false, problem: 'node-2: timeout' } } },
   { code: 'no-bundle', change: { supplies: { ok: false, code: 'no-bundle', values: { folder: '/srv/gone' } } } },
   { code: 'no-version', change: { supplies: bundle(goldenBundle()) } },
   { code: 'no-etcd', change: { supplies: bundle(withoutNewerEtcd) } },
-  { code: 'ill', change: { reading: { ok: true, look: { ...look, ill: ['node-2'] } } } },
+  { code: 'ill', change: { reading: { ok: true, settings, look: { ...look, ill: ['node-2'] } } } },
 ])('nothing starts, and $code is why', async ({ code, change }) => {
   Object.assign(known, change);
   const { refused, why } = await prepared();
@@ -90,7 +95,7 @@ test('a risk has to be accepted, and what was accepted is part of what runs', as
     room: { asked: { cpu: 0, memory: 0 }, free: { cpu: 0, memory: 0 } },
   });
   const withPods = (...alone: string[]) => {
-    known.reading = { ok: true, look: { ...look, drains: { 'node-4': drain(alone) } } };
+    known.reading = { ok: true, settings, look: { ...look, drains: { 'node-4': drain(alone) } } };
   };
   withPods('web/by-hand');
   expect((await prepared()).why).toEqual({ code: 'risks', values: { count: 1 } });
@@ -98,4 +103,21 @@ test('a risk has to be accepted, and what was accepted is part of what runs', as
   expect(accepted.refused).toBeNull();
   withPods('web/by-hand', 'web/later');
   expect((await prepared({ accept: 'yes' })).runbook).not.toEqual(accepted.runbook);
+});
+
+test('a cluster that was there before gets new programs; its units, containerd and pod network stay', async () => {
+  const { plan: existing } = goldenInput('upgrade-existing');
+  Object.assign(known, { installed: { plan: existing, uninstalledBy: null }, newest: existing });
+  const { runbook, refused } = await prepared({ accept: 'yes' });
+  expect(refused).toBeNull();
+  expect(runbook?.steps.map(({ id }) => id)).toContain('kubelet/node-4');
+  expect(runbook?.steps.flatMap(({ files }) => files)).toEqual([]);
+});
+
+test('its images are fetched under the names that its kubeadm asks for', () => {
+  const { plan: existing } = goldenInput('upgrade-existing');
+  const named = withSettings(existing, { ...settings, imageRepository: 'hub.corp.example/k8s' });
+  const names = kubernetesArtifacts(named, facts, null).images.map(({ name }) => name);
+  expect(names).toContain('hub.corp.example/k8s/kube-apiserver:v1.37.3');
+  expect(names.filter((name) => !name.startsWith('hub.corp.example/k8s/'))).toEqual([]);
 });

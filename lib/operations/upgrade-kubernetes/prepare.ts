@@ -1,14 +1,17 @@
 import type { z } from 'zod';
 import { installedOf, madeCluster } from '@/lib/cluster/installed';
-import { distributionOf } from '@/lib/modules/of-plan';
+import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { etcdLayout } from '@/lib/plan/etcd-layout';
 import { etcdStepFor } from '@/lib/plan/etcd-step';
 import type { FactsByHost } from '@/lib/plan/facts';
+import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import type { Plan } from '@/lib/plan/schema';
+import { withVersions } from '@/lib/plan/with-versions';
 import { CompileError } from '@/lib/runbook/compile-error';
 import { factsOf } from '@/lib/store/facts';
 import { getPlan } from '@/lib/store/plans';
+import { withSettings } from '../kubeadm-settings';
 import { type Prepared, refusal } from '../prepared';
 import { compileUpgrade, isNewMinor, ownEtcdTag } from './compile';
 import { bringsRuntime, type Refusal, risksOf, uninstalledChanges, upgradeSections } from './judge';
@@ -26,7 +29,7 @@ export async function prepareUpgrade(planId: string, asked: Form): Promise<Prepa
     ...{ plan: newest, revision, form: asked, ...refusal(code, values) },
     ...known,
   });
-  if (!distributionOf(newest).made) return refuse('not-ours');
+  if (!isKubeadmCluster(newest)) return refuse('not-ours');
   const made = installed && (await madeCluster(planId));
   if (!made) return refuse('no-cluster');
   if (etcdLayout(installed.plan) === 'apart') return refuse('etcd-apart');
@@ -36,7 +39,10 @@ export async function prepareUpgrade(planId: string, asked: Form): Promise<Prepa
   const [reading, bundle, facts] = await Promise.all([readCluster(made), bundleOf(newest), factsOf(newest.hosts)]);
   if (!reading.ok) return refuse('unasked', { problem: reading.problem });
   if (bundle && !bundle.ok) return refuse(bundle.code, bundle.values);
-  const { look } = reading;
+  const { look, settings } = reading;
+  if (!settings) return refuse('not-ours');
+  if (settings.etcd.external) return refuse('etcd-apart');
+  if (look.containerd === '') return refuse('no-containerd');
   const { fit, unfit } = sortVersions(bundle ? versionsIn(bundle.index) : knownReleases(look.running), look.running);
   const version = asked.version || usualChoice(fit, look.running) || '';
   const form = { ...asked, version };
@@ -46,10 +52,13 @@ export async function prepareUpgrade(planId: string, asked: Form): Promise<Prepa
   if (!fit.includes(version))
     return refuse('no-such-version', { version, versions: fit.join(', ') || '-', found }, { form, choices });
 
-  const plan = { ...newest, kubernetes: { ...newest.kubernetes, version } };
+  const plan = withVersions(onExistingCluster(newest) ? withSettings(newest, settings) : newest, {
+    kubernetes: version,
+  });
   // An image that the plan names itself is the owner's choice.
   const step = ownEtcdTag(plan) === '' ? etcdStepFor(version, look.etcd) : null;
-  const supplies = bundle ?? (await suppliesOnline(plan, kubernetesArtifacts(plan, facts, step)));
+  // Hosts have their packages since the install.
+  const supplies = bundle ?? (await suppliesOnline(plan, { ...kubernetesArtifacts(plan, facts, step), packages: [] }));
   if (!supplies.ok) return refuse(supplies.code, supplies.values, { form, choices });
   const { index } = supplies;
   const tag =
@@ -102,7 +111,7 @@ function upgradeOf({ plan, facts, index, look, etcd }: Known) {
   });
   return {
     ...{ plan, facts, bundle: index, now: look.running.oldest, etcd },
-    runtime: bringsRuntime(index, look),
+    runtime: bringsRuntime({ plan, index, look }),
     // Without emptying them nothing has to find another place.
     atOnce: newMinor ? look.atOnce : plan.hosts.length,
     accepted: Object.fromEntries(accepted),

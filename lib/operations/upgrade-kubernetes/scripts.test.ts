@@ -171,3 +171,38 @@ esac`;
     expect(asked()).toEqual(['']);
   });
 });
+
+describe('the kubelet', () => {
+  const here = (text: string) => text.replaceAll(/\/(run|etc)\/systemd\/system|\/etc\/kubernetes/g, folder);
+  const dropIns = () => run('cat kubelet.service.d/*').stdout;
+
+  test('reports to another control plane while kubeadm works, and to its own again also when that fails', () => {
+    program('systemctl', 'echo "$*" >> asked');
+    program('kubeadm', 'cat kubelet.service.d/*.yaml; exit 3');
+    writeFileSync(path.join(folder, 'kubelet.conf'), '    server: https://10.0.0.1:6443\n');
+    const end = run(
+      `${here(script('kubelet-elsewhere', { planes: '10.0.0.2 10.0.0.3' }))}\nwith_kubelet_elsewhere kubeadm`,
+    );
+    expect(end).toMatchObject({ status: 3, stdout: expect.stringContaining('    server: https://10.0.0.2:6443\n') });
+    expect(dropIns()).toBe('');
+    expect(asked()).toEqual(['daemon-reload', 'restart kubelet', 'daemon-reload', 'restart kubelet']);
+  });
+
+  const start = (file: string) => {
+    program(
+      'systemctl',
+      `echo 'ExecStart={ path=${file} ; argv[]=${file} $KUBELET_EXTRA_ARGS --v=2 ; ignore_errors=no ; pid=7 }'`,
+    );
+    return run(`${here(script('kubelet-unit'))}\nstart_local_kubelet`);
+  };
+
+  test('of a package gives way to the new one, which gets its arguments', () => {
+    expect(start('/usr/bin/kubelet').status).toBe(0);
+    expect(dropIns()).toBe('[Service]\nExecStart=\nExecStart=/usr/local/bin/kubelet $KUBELET_EXTRA_ARGS --v=2\n');
+  });
+
+  test('behind a wrapper is left alone, and that is said', () => {
+    expect(start('/opt/wrap.sh')).toMatchObject({ status: 1, stderr: expect.stringContaining('starts /opt/wrap.sh') });
+    expect(dropIns()).toBe('');
+  });
+});

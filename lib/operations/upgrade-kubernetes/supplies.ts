@@ -32,19 +32,20 @@ export function versionsIn({ images }: BundleIndex): string[] {
   return tags.flatMap((tag) => /(?:^|\/)kube-apiserver:(v[\d.]+\d)$/.exec(tag)?.[1] ?? []);
 }
 
-/** What an upgrade of Kubernetes alone needs. */
+/** What Kubernetes alone needs. */
 export function kubernetesArtifacts(plan: Plan, facts: FactsByHost, etcd: EtcdStep | null): ArtifactList {
   const kubernetesOnly: Plan = {
     ...plan,
+    // Also for a cluster that exists, whose install needs none of it.
+    kubernetes: { ...plan.kubernetes, distribution: 'kubeadm' },
     ...{ storage: { kind: 'none' }, etcd: { kind: 'kubernetes' }, rainbond: { kind: 'none' } },
     ...{ registry: { kind: 'built-in' }, database: { kind: 'built-in' } },
   };
   return withNewerEtcd(listArtifacts(kubernetesOnly, facts), etcd);
 }
 
-/** What the plan's mirrors have of it; hosts have their packages since the install. They are asked once for each list; the answer is kept. */
-export async function suppliesOnline(plan: Plan, wanted: ArtifactList): Promise<Supplies> {
-  const list = { ...wanted, packages: [] };
+/** What the plan's mirrors have of it. They are asked once for each list; the answer is kept. */
+export async function suppliesOnline(plan: Plan, list: ArtifactList): Promise<Supplies> {
   const known = await foundArtifacts(artifactStore(), list, sourcesOfPlan(plan));
   if (known) return { ok: true, index: known.index };
   try {

@@ -55,7 +55,10 @@ export async function prepareRainbondUpgrade(planId: string, asked: Form): Promi
   const plan = withRelease(newest, version);
   const pullsAll = newest.kubernetes.distribution === 'existing' && !bundle;
   const supplies: Supplies =
-    bundle ?? (pullsAll ? { ok: true, index: emptyBundle } : await suppliesOnline(plan, listArtifacts(plan, facts)));
+    bundle ??
+    (pullsAll
+      ? { ok: true, index: emptyBundle }
+      : await suppliesOnline(plan, { ...listArtifacts(plan, facts), packages: [] }));
   if (!supplies.ok) return refuse(supplies.code, supplies.values, known);
   const { index } = supplies;
   try {

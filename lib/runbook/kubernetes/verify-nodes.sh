@@ -1,6 +1,7 @@
 #!/bin/bash
 # `proved`: every node of the plan is Ready, and every pod that belongs to the cluster itself, CoreDNS and flannel among them.
 : "${names?of the nodes, with blanks between}"
+: "${namespaces?of those pods, with blanks between}"
 
 proved() {
   local nodes pods name all
@@ -9,7 +10,7 @@ proved() {
   for name in "${all[@]}"; do
     grep -qxF -- "$name=True" <<< "$nodes" || { echo "node $name is not Ready"; return 1; }
   done
-  for name in kube-system kube-flannel; do
+  for name in $namespaces; do
     # a pod that ended (of a Job, or evicted) is never Ready again
     pods=$(kubectl -n "$name" get pods --field-selector 'status.phase!=Succeeded,status.phase!=Failed' -o 'jsonpath={range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
     [ -n "$pods" ] || { echo "no pod in $name"; return 1; }

@@ -1,3 +1,5 @@
+import { onExistingCluster } from '@/lib/modules/of-plan';
+import type { Plan } from '@/lib/plan/schema';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Context, Target } from '../context';
@@ -25,6 +27,12 @@ proved`,
   });
 }
 
+/** For `verify-nodes.sh`. Where the pod network of a cluster that was there before runs isn't known: no node is Ready without it. */
+export const nodesParameters = ({ plan, hosts }: { plan: Plan; hosts: { name: string }[] }) => ({
+  names: hosts.map(({ name }) => name).join(' '),
+  namespaces: onExistingCluster(plan) ? 'kube-system' : 'kube-system kube-flannel',
+});
+
 /** Every node of the plan Ready; every pod that belongs to the cluster itself Ready, CoreDNS and the pod network among them. */
 export function verifyNodes(context: Context): Step {
   const step = proof(
@@ -36,7 +44,7 @@ export function verifyNodes(context: Context): Step {
     ],
     'all nodes and system pods',
     300,
-    scriptFile('lib/runbook/kubernetes/verify-nodes.sh', { names: context.hosts.map(({ name }) => name).join(' ') }),
+    scriptFile('lib/runbook/kubernetes/verify-nodes.sh', nodesParameters(context)),
   );
   return { ...step, reaches: ['cluster-ready'] };
 }

@@ -45,7 +45,7 @@ export const resolvConf = `resolv_conf() {
 }`;
 
 /** Uploads with the three programs, and bash that puts them into their folder. */
-function installation(context: Context, host: Target): { uploads: Upload[]; install: string } {
+export function installation(context: Context, host: Target): { uploads: Upload[]; install: string } {
   const { kubernetes } = artifactsFor(context, host);
   const zstd = hasZstd(context, host);
   if ('archive' in kubernetes) {

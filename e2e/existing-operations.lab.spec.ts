@@ -1,0 +1,192 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, type Page, test } from '@playwright/test';
+import { type RunningConsole, startConsole } from './console';
+import {
+  artifacts,
+  checkHosts,
+  createOwner,
+  factsRead,
+  fillOverrides,
+  install,
+  openStep,
+  pasteHosts,
+  planAddress,
+  planOfExisting,
+  review,
+  saved,
+} from './journey';
+import { type LabFacts, lab } from './lab';
+import { picturesOf } from './looks';
+import { backUpEtcd, nextBundle, nextVersion, reviewRemoval, startRemoval, startTyped } from './operations';
+import { endsWell } from './run-log';
+
+/** A cluster of one host that was made by hand gets every operation, and the worst days that a cluster has. */
+test.describe.configure({ mode: 'serial', timeout: 20 * 60_000 });
+test.skip(process.env.SLIPWAY_E2E_EXISTING !== '1', 'asked for by name: see CONTRIBUTING.md');
+
+const planes = ['node1', 'node2', 'node3'];
+const all = [...planes, 'node4'];
+const ready = (names: string[]) => names.map((name) => `${name} Ready`);
+let facts: LabFacts;
+let running: RunningConsole;
+let page: Page;
+
+test.beforeAll(async ({ browser }) => {
+  await lab.run('bundle', 'standin');
+  facts = await lab.fresh(4);
+  await promisify(execFile)('bench/by-hand/cluster-up', [facts.hosts[0]?.address ?? '']);
+  // Where upstream's packages have them.
+  await lab.ssh(
+    'node1',
+    `mv /usr/local/bin/kube* /usr/bin/
+     sed -i 's|/usr/local/bin/|/usr/bin/|' /etc/systemd/system/kubelet.service{,.d/*}
+     systemctl daemon-reload; systemctl restart kubelet`,
+  );
+  running = await startConsole();
+  page = await browser.newPage();
+  await createOwner(page, running.ownerLink);
+});
+test.afterAll(async () => {
+  if (process.env.SLIPWAY_E2E_KEEP) return;
+  await running?.stop(page);
+  await lab.run('down');
+});
+
+const ends = (text: string | RegExp) => endsWell(page, page.getByText(text), 18 * 60_000);
+
+async function pictures(name: string): Promise<void> {
+  await picturesOf(page, `lab-${name}`, () => expect(page.locator('main h1')).toBeVisible({ timeout: 60_000 }));
+  await page.setViewportSize({ width: 1440, height: 900 });
+}
+
+async function open(operation: string): Promise<void> {
+  await page.goto(`${planAddress(page)}/cluster`);
+  await page.getByRole('link', { name: operation }).first().click();
+  await page.waitForURL(/\/operations\//, { timeout: 90_000 });
+}
+
+async function installPlan(): Promise<void> {
+  await page.goto(planAddress(page));
+  await review(page);
+  await install(page);
+  await ends(/^Kubernetes runs on/);
+}
+
+test('a plan without Rainbond is installed, which gives the cluster its page', async () => {
+  await planOfExisting(page, facts, 1);
+  await checkHosts(page);
+  await factsRead(page, 'node1');
+  await openStep(page, 'Kubernetes');
+  await fillOverrides(page, facts);
+  await artifacts(page, facts);
+  await installPlan();
+  await open('Add hosts…');
+  await expect(page.getByText(/^The plan has no new host/).first()).toBeVisible();
+  await pictures('add-hosts-refused');
+});
+
+test('one control plane becomes three, and a worker joins', async () => {
+  const added = facts.hosts.slice(1);
+  await page.goto(planAddress(page));
+  await page.getByRole('button', { name: 'Add hosts' }).click();
+  await pasteHosts(page, added.map(({ name, address }) => `${name} ${address}`).join('\n'));
+  for (const { name } of added)
+    for (const role of planes.includes(name) ? ['control plane', 'etcd', 'worker'] : ['worker']) {
+      const button = page
+        .getByRole('group', { name: `Roles of ${name}`, exact: true })
+        .getByRole('button', { name: role });
+      if ((await button.getAttribute('aria-pressed')) !== 'true') await button.click();
+    }
+  await checkHosts(page);
+  await page.getByRole('button', { name: 'Accept all 3' }).click();
+  for (const { name } of added) await factsRead(page, name);
+  await saved(page);
+  await open('Add hosts…');
+  await pictures('add-hosts');
+  const own = () =>
+    lab.ssh('node1', 'cat /etc/containerd/config.toml /etc/keepalived/keepalived.conf; pidof kubelet containerd');
+  const before = await own();
+  await open('Add hosts…');
+  await page.getByRole('button', { name: 'Join the new hosts' }).click();
+  await ends('The new hosts are nodes of the cluster');
+  expect(await lab.nodes()).toEqual(ready(all));
+  expect(await lab.votingMembers()).toBe(3);
+  expect(await own()).toBe(before);
+  await installPlan();
+});
+
+test('all certificates have expired and the API is silent: the same button brings the cluster back', async () => {
+  // The same subjects and keys, with an end in the past.
+  const expire = `expire() { openssl x509 -in "$1" -signkey "$2" -days -1 > /tmp/old && { [ "$1" != "$2" ] || openssl pkey -in "$2" >> /tmp/old; } && cat /tmp/old > "$1"; }`;
+  for (const name of all)
+    await lab.ssh(
+      name,
+      `set -e; ${expire}
+       expire /var/lib/kubelet/pki/kubelet-client-current.pem{,}
+       for each in /etc/kubernetes/pki/{apiserver,apiserver-etcd-client,etcd/{server,peer,healthcheck-client}}; do [ ! -f $each.crt ] || expire $each.{crt,key}; done`,
+    );
+  for (const act of ['kill', 'start']) for (const name of all) await lab.run(act, name);
+  expect(await lab.apiReady(facts)).toBe(false);
+  await open('Renew certificates…');
+  await expect(page.getByText(/^Found not Ready: node1/)).toBeVisible();
+  await page.getByRole('button', { name: 'Renew on 3 control planes' }).click();
+  await ends('The certificates are renewed');
+  await expect.poll(lab.nodes, { timeout: 2 * 60_000 }).toEqual(ready(all));
+});
+
+test('a full etcd takes writes again after its defragmentation', async () => {
+  await lab.ssh(
+    'node1',
+    `cd /etc/kubernetes/pki/etcd
+     ask() { curl -sf --cacert ca.crt --cert peer.crt --key peer.key -d "$2" https://127.0.0.1:2379/v3/maintenance/$1; }
+     ask alarm '{"action":"ACTIVATE","alarm":"NOSPACE","memberID":'"$(ask status {} | grep -oP '"member_id":\\K"\\d+"')}"`,
+  );
+  const write = () => lab.kubectl('node1', 'create configmap room');
+  await expect(write()).rejects.toThrow('database space exceeded');
+  await open('Defragment etcd…');
+  await page.getByRole('button', { name: 'Defragment now' }).click();
+  await ends('etcd is defragmented');
+  await expect.poll(() => write().catch(String)).toContain('created');
+});
+
+test('Kubernetes gets its next minor version; the programs of packages and containerd stay', async () => {
+  const next = await nextBundle(facts);
+  test.skip(next === null, 'there is no second version of Kubernetes: see CONTRIBUTING.md');
+  const own = () => lab.ssh('node1', '/usr/bin/kubelet --version; pidof containerd');
+  const before = await own();
+  await page.goto(planAddress(page));
+  await artifacts(page, { ...facts, bundle: next ?? '' });
+  await open('Upgrade Kubernetes…');
+  await expect(page.getByText(/^containerd, the pod network and the API’s address/)).toBeVisible();
+  await pictures('upgrade-existing');
+  await open('Upgrade Kubernetes…');
+  await startTyped(page, 'Upgrade Kubernetes…', 'by-hand', 'Upgrade by-hand');
+  await ends(`The cluster runs Kubernetes ${nextVersion}`);
+  expect(await lab.kubectl('node1', "get nodes --no-headers | awk '{print $2, $5}' | sort -u")).toBe(
+    `Ready ${nextVersion}\n`,
+  );
+  expect(await own()).toBe(before);
+});
+
+test('the worker leaves', async () => {
+  await reviewRemoval(page, planAddress(page), 'node4');
+  await startRemoval(page, 'by-hand', 'node4');
+  await ends('node4 has left the cluster');
+  expect(await lab.nodes()).toEqual(ready(planes));
+});
+
+test('two of three control planes are lost for good, and the last one goes on from a snapshot', async () => {
+  await backUpEtcd(page, planAddress(page));
+  for (const name of planes.slice(1)) await lab.run('down', name);
+  await expect.poll(() => lab.apiReady(facts)).toBe(false);
+  await open('Restore…');
+  await page.getByRole('combobox', { name: 'Control planes' }).click();
+  await page.getByRole('option', { name: 'node1', exact: true }).click();
+  await page.getByRole('button', { name: 'Show what will run' }).click();
+  await expect(page.getByText(/^The lost control planes must never start/)).toBeVisible();
+  await startTyped(page, 'Restore etcd…', 'by-hand', 'Restore by-hand');
+  await ends('The cluster is as the snapshot had it');
+  await expect.poll(lab.nodes).toEqual(ready(['node1']));
+  expect(await lab.kubectl('node1', 'get configmap room -o name')).toBe('configmap/room\n');
+});

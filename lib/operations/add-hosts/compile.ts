@@ -1,0 +1,108 @@
+import { caCertHash } from '@/lib/modules/distribution/kubeadm/init';
+import { joinCredentials } from '@/lib/modules/distribution/kubeadm/join-credentials';
+import kubeadm from '@/lib/modules/distribution/kubeadm/steps';
+import type { BundleIndex } from '@/lib/plan/bundle-index';
+import type { FactsByHost } from '@/lib/plan/facts';
+import type { Plan } from '@/lib/plan/schema';
+import { type Context, contextOf, type Target } from '@/lib/runbook/context';
+import { withDownloads } from '@/lib/runbook/downloads';
+import { clock } from '@/lib/runbook/kubernetes/clock';
+import { withSnapshot } from '@/lib/runbook/kubernetes/etcd-snapshot';
+import { packages } from '@/lib/runbook/kubernetes/packages';
+import { prepareOs } from '@/lib/runbook/kubernetes/prepare-os';
+import { mirrorSecrets } from '@/lib/runbook/kubernetes/registry-mirrors';
+import { taintsAndLabels } from '@/lib/runbook/kubernetes/taints-and-labels';
+import { verifyApi, verifyEtcd, verifyNodes } from '@/lib/runbook/kubernetes/verify';
+import { withoutMilestones } from '@/lib/runbook/milestones';
+import { ownerParameters } from '@/lib/runbook/owner';
+import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
+import { step, waitFor } from '@/lib/runbook/step';
+import { scriptFile } from '@/lib/text/script-file';
+
+export type Joining = {
+  planId: string;
+  /** With the cluster's own settings and version. */
+  plan: Plan;
+  facts: FactsByHost;
+  bundle: BundleIndex;
+  /** Of the plan's hosts that are no nodes yet. */
+  names: string[];
+};
+
+const phases = ['prepare', 'runtime', 'images', 'control-planes', 'workers', 'verify'];
+
+/**
+ * The steps of an install for the new hosts alone. Of the others one control plane makes the token; nothing is set up on them.
+ *
+ * @throws CompileError
+ */
+export function compileJoin({ planId, plan, facts, bundle, names }: Joining): Runbook {
+  const isNew = ({ name }: { name: string }) => names.includes(name);
+  const planes = plan.hosts.filter((host) => !isNew(host) && host.roles.includes('control-plane'));
+  const context = contextOf({ ...plan, hosts: [...planes, ...plan.hosts.filter(isNew)] }, facts, bundle, planId);
+  const { first } = context;
+  const hosts = context.hosts.filter(isNew);
+  const looks = [clusterWell(context, names), ...hosts.map((host) => unused(context, host))];
+  const steps = withoutMilestones([
+    ...hosts.flatMap((host) => [
+      ...[packages(context, host), prepareOs(context, host), clock(context, host, [])],
+      ...kubeadm.onHost(context, host),
+    ]),
+    joinCredentials(context),
+    ...kubeadm.join(context).filter(({ host }) => names.includes(host)),
+    taintsAndLabels({ ...context, hosts }),
+    ...(hosts.some(({ controlPlane }) => controlPlane) ? [verifyEtcd(context)] : []),
+    ...hosts.map((host) => verifyApi(context, host)),
+    verifyNodes(context),
+  ]);
+  // An install's steps wait for others, whose work this cluster's maker did.
+  const ids = new Set(steps.map(({ id }) => id));
+  const joins = steps.map((each) => {
+    const needs = each.needs.filter((id) => ids.has(id));
+    return { ...each, needs: needs.length > 0 ? needs : looks.map(({ id }) => id) };
+  });
+  const runbook = runbookSchema.parse({
+    formatVersion: 1,
+    kind: 'add-hosts',
+    plan: plan.name,
+    hosts: [first, ...hosts].map(({ name, address, roles }) => ({ name, address, roles })),
+    phases: phases.filter((id) => steps.some(({ phase }) => phase === id)).map((id) => ({ id })),
+    secrets: [...kubeadm.secrets(context), ...mirrorSecrets(plan)],
+    steps: [...looks, ...joins],
+    watch: null,
+  });
+  return withDownloads(withSnapshot(runbook, { ...plan, hosts: planes }, first.name), bundle);
+}
+
+/** With a member down, one more would cost etcd its majority. */
+function clusterWell({ first, controlPlanes }: Context, names: string[]): Step {
+  const planes = controlPlanes.flatMap(({ name, address }) => (names.includes(name) ? [] : [address])).join(' ');
+  return step({
+    action: 'join-cluster-well',
+    host: first.name,
+    phase: 'prepare',
+    needs: [],
+    observe: 'exit 1',
+    act: 'mkdir -p /var/lib/slipway/stamps',
+    verify: `${scriptFile('lib/operations/upgrade-kubernetes/gate.sh', { planes })}
+${waitFor}
+wait_for 60 'all control planes' gate
+echo 'All control planes are well'`,
+    outputs: [caCertHash],
+    estimateSeconds: 2,
+  });
+}
+
+function unused({ owner }: Context, host: Target): Step {
+  const look = scriptFile('lib/operations/add-hosts/unused.sh', ownerParameters(owner));
+  return step({
+    action: 'join-host-unused',
+    host: host.name,
+    phase: 'prepare',
+    needs: [],
+    observe: `${look}\n(unused) 2> /dev/null || exit 1`,
+    act: `${look}\nunused`,
+    verify: `${look}\nunused`,
+    estimateSeconds: 1,
+  });
+}

@@ -1,0 +1,65 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
+import { prepareJoin } from './prepare';
+
+const { plan, facts } = goldenInput('add-hosts');
+const usual = {
+  // The cluster was upgraded by hand since its plan was made.
+  newest: { ...plan, kubernetes: { ...plan.kubernetes, version: 'v1.35.0' } },
+  nodes: ['node-1'],
+  gitVersion: 'v1.36.3',
+  ClusterConfiguration: 'controlPlaneEndpoint: api.inside.example\netcd: {local: {dataDir: /data/etcd}}\n',
+};
+let known = usual;
+beforeEach(() => {
+  known = usual;
+});
+vi.mock('@/lib/cluster/open-reader', () => ({
+  askCluster: (_planId: string, work: (api: object) => unknown) =>
+    work({
+      get: async (path: string) => (path === '/version' ? known : { data: known }),
+      list: async () => known.nodes.map((name) => ({ metadata: { name } })),
+    }),
+}));
+vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: known.newest, revision: 4 }) }));
+vi.mock('@/lib/store/facts', () => ({ factsOf: async () => facts }));
+vi.mock('../upgrade-kubernetes/supplies', () => ({ bundleOf: async () => ({ ok: true, index: goldenBundle() }) }));
+
+const steps = async () => (await prepareJoin('p')).runbook?.steps ?? [];
+
+test('new hosts get the version, the address of the API and the folder of etcd that the cluster has, not its plan', async () => {
+  const all = await steps();
+  const of = (id: string) => all.find((step) => step.id === id);
+  expect(of('kubelet/node-4')?.verify).toContain('needed v1.36.3');
+  expect(of('join-worker/node-4')?.files[0]?.content).toContain('apiServerEndpoint: api.inside.example:6443');
+  expect(of('join-etcd/node-2')?.act).toMatch(/^data='?\/data\/etcd/m);
+});
+
+test('nothing is set up on a node that is there, and nothing begins before all hosts were looked at', async () => {
+  const all = await steps();
+  const old = all.filter(({ host }) => host === 'node-1');
+  expect(old.flatMap(({ uploads }) => uploads)).toEqual([]);
+  expect(old.flatMap(({ files }) => files).filter(({ path }) => !path.startsWith('/run/'))).toEqual([]);
+  expect(all.filter(({ needs }) => needs.length === 0).map(({ id }) => id)).toEqual([
+    ...['join-cluster-well/node-1', 'join-host-unused/node-2', 'join-host-unused/node-4', 'back-up-etcd/node-1'],
+  ]);
+});
+
+test('a worker joins a cluster without an address for its API at the control plane’s own', async () => {
+  known = { ...usual, nodes: ['node-1', 'node-2'], ClusterConfiguration: 'etcd: {}' };
+  const join = (await steps()).find(({ action }) => action === 'join-worker');
+  expect(join?.files[0]?.content).toContain('apiServerEndpoint: 10.0.0.11:6443');
+});
+
+test.each([
+  { code: 'by-install', change: { newest: goldenInput('three-hosts-debian').plan } },
+  { code: 'not-ours', change: { ClusterConfiguration: '' } },
+  { code: 'etcd-apart', change: { ClusterConfiguration: 'etcd: {external: {}}' } },
+  { code: 'no-host', change: { nodes: ['node-1', 'node-2', 'node-4'] } },
+  { code: 'no-endpoint', change: { ClusterConfiguration: 'etcd: {}' } },
+  { code: 'old', change: { gitVersion: 'v1.32.4' } },
+  { code: 'bundle-lacks-image', change: { gitVersion: 'v1.36.2' } },
+])('nothing starts, and $code is why', async ({ code, change }) => {
+  known = { ...usual, ...change };
+  expect(await prepareJoin('p')).toMatchObject({ runbook: null, why: { code } });
+});

@@ -1,0 +1,75 @@
+import type { V1Node } from '@kubernetes/client-node';
+import { askCluster } from '@/lib/cluster/open-reader';
+import type { ApiClient } from '@/lib/kubernetes/api-client';
+import { distributionOf } from '@/lib/modules/of-plan';
+import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
+import { installable, oldestWithSeveralControlPlanes } from '@/lib/plan/kubernetes-releases';
+import { hostsWithRole, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { kubernetesMinor } from '@/lib/plan/version';
+import { withVersions } from '@/lib/plan/with-versions';
+import { CompileError } from '@/lib/runbook/compile-error';
+import { factsOf } from '@/lib/store/facts';
+import { getPlan } from '@/lib/store/plans';
+import { kubeadmSettings, withSettings } from '../kubeadm-settings';
+import { type Prepared, refusal, type Section } from '../prepared';
+import { problemOf } from '../problem-of';
+import { bundleOf, kubernetesArtifacts, suppliesOnline } from '../upgrade-kubernetes/supplies';
+import { compileJoin } from './compile';
+
+async function look(api: ApiClient) {
+  const [settings, nodes, { gitVersion }] = await Promise.all([
+    kubeadmSettings(api),
+    api.list<V1Node>('/api/v1/nodes'),
+    api.get<{ gitVersion: string }>('/version'),
+  ]);
+  return { settings, nodes: nodes.map(({ metadata }) => metadata?.name), version: gitVersion };
+}
+
+const isControlPlane = ({ roles }: PlanHost) => roles.includes('control-plane');
+
+/** Hosts of the plan's newest revision that the cluster lacks, in the version that the cluster has now. */
+export async function prepareJoin(planId: string): Promise<Prepared> {
+  const { document: newest, revision } = await getPlan(planId);
+  const known = { plan: newest, revision, form: {} };
+  const refuse = (...why: Parameters<typeof refusal>): Prepared => ({ ...known, ...refusal(...why) });
+  if (distributionOf(newest).made) return refuse('by-install');
+  if (!isKubeadmCluster(newest)) return refuse('not-ours');
+  const cluster = await askCluster(planId, look).catch(problemOf);
+  if (cluster === null) return refuse('no-cluster');
+  if (typeof cluster === 'string') return refuse('unasked', { problem: cluster });
+  const { settings, nodes, version } = cluster;
+  if (!settings) return refuse('not-ours');
+  if (settings.etcd.external) return refuse('etcd-apart');
+  const hosts = newest.hosts.filter(
+    (host) => !nodes.includes(host.name) && (isControlPlane(host) || host.roles.includes('worker')),
+  );
+  if (hosts.length === 0) return refuse('no-host');
+  if (hostsWithRole(newest, 'control-plane').every((host) => hosts.includes(host))) return refuse('not-ours');
+  const planes = hosts.some(isControlPlane);
+  if (planes && settings.controlPlaneEndpoint === '') return refuse('no-endpoint');
+  const oldest = planes ? oldestWithSeveralControlPlanes : installable.oldest;
+  if ((kubernetesMinor(version) ?? 0) < oldest) return refuse('old', { found: version, needed: `1.${oldest}` });
+
+  const plan = withVersions(withSettings(newest, settings), { kubernetes: version });
+  const facts = await factsOf(plan.hosts);
+  const supplies = (await bundleOf(plan)) ?? (await suppliesOnline(plan, kubernetesArtifacts(plan, facts, null)));
+  if (!supplies.ok) return refuse(supplies.code, supplies.values);
+  try {
+    const runbook = compileJoin({ planId, plan, facts, bundle: supplies.index, names: hosts.map(({ name }) => name) });
+    return { ...known, runbook, sections: async () => joinSections(plan, hosts) };
+  } catch (error) {
+    if (error instanceof CompileError) return refuse(error.code, error.values);
+    throw error;
+  }
+}
+
+function joinSections(plan: Plan, hosts: PlanHost[]): Section[] {
+  const count = hostsWithRole(plan, 'control-plane').length;
+  const values = { hosts: hosts.map(({ name }) => name), version: plan.kubernetes.version, count };
+  const lines = (...texts: string[]) => texts.map((text) => ({ text: `what.${text}`, values }));
+  const planes = hosts.some(isControlPlane) ? ['entry', ...(count % 2 === 0 ? ['even'] : [])] : [];
+  return [
+    { title: { text: 'happens' }, lines: lines('look', 'prepare', 'snapshot', 'join', 'proof'), inOrder: true },
+    { title: { text: 'notes' }, lines: lines('network', ...planes, 'install', 'back') },
+  ];
+}

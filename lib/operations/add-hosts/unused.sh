@@ -1,0 +1,11 @@
+#!/bin/bash
+# `unused`: 0 when this host has no Kubernetes and no containers of others. The steps after it replace containerd and its configuration.
+. lib/runbook/owner.sh
+
+unused() {
+  local unit stamps=/var/lib/slipway/stamps
+  [ ! -e /etc/kubernetes/kubelet.conf ] || only_mine $stamps/join-begun
+  for unit in docker crio k3s k3s-agent rke2-server rke2-agent $([ -f $stamps/container-runtime ] || echo containerd); do
+    ! systemctl is-active --quiet "$unit" || { echo "$unit runs on this host, needed: a host without a container runtime. Remove it, then retry" >&2; return 1; }
+  done
+}

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { runWith } from '@/lib/runbook/kubernetes/testing-host';
+import { scriptFile } from '@/lib/text/script-file';
+
+const script = scriptFile('lib/operations/add-hosts/unused.sh', { plan: 'shop', plan_id: '' });
+const look = (running: string) =>
+  runWith({ systemctl: `[ "$3" = ${running} ]` }, `${script.replaceAll(/\/etc\/|\/var\//g, '/nowhere/')}\nunused`);
+
+test('a bare host is taken', () => {
+  expect(look('sshd').exitCode).toBe(0);
+});
+
+test.each(['docker', 'containerd', 'k3s'])('a host on which %s runs is refused, and told why', (unit) => {
+  const end = look(unit);
+  expect(end.exitCode).toBe(1);
+  expect(JSON.stringify(end)).toContain(`${unit} runs on this host`);
+});

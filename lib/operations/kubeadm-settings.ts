@@ -1,0 +1,51 @@
+import { parse, stringify } from 'yaml';
+import { z } from 'zod';
+import type { ApiClient } from '@/lib/kubernetes/api-client';
+import { KubernetesApiError } from '@/lib/kubernetes/api-error';
+import type { Plan } from '@/lib/plan/schema';
+
+const image = z.object({ imageRepository: z.string().optional(), imageTag: z.string().optional() });
+const settingsSchema = z.object({
+  /** `ADDRESS:PORT` or the address alone; '' for a cluster that is reached at its only control plane. */
+  controlPlaneEndpoint: z.string().default(''),
+  imageRepository: z.string().optional(),
+  dns: image.nullish(),
+  etcd: z
+    .object({
+      local: image.extend({ dataDir: z.string().startsWith('/').default('/var/lib/etcd') }).nullish(),
+      external: z.unknown().optional(),
+    })
+    .default({}),
+});
+
+/** kubeadm's own notes of a cluster: what the plan doesn't say of one that was there before it. */
+export type KubeadmSettings = z.output<typeof settingsSchema>;
+
+type ConfigMap = { data?: { ClusterConfiguration?: string } };
+
+/** Null where kubeadm left none. @throws KubernetesApiError */
+export async function kubeadmSettings(api: Pick<ApiClient, 'get'>): Promise<KubeadmSettings | null> {
+  try {
+    const { data } = await api.get<ConfigMap>('/api/v1/namespaces/kube-system/configmaps/kubeadm-config');
+    return settingsSchema.safeParse(parse(data?.ClusterConfiguration ?? '')).data ?? null;
+  } catch (error) {
+    if (error instanceof KubernetesApiError && error.code === 'not-found') return null;
+    throw error;
+  }
+}
+
+/** The plan as steps need it: with the cluster's own address of the API, names of images and folder of etcd. */
+export function withSettings(plan: Plan, { controlPlaneEndpoint, ...rest }: KubeadmSettings): Plan {
+  const { overrides } = plan.kubernetes;
+  const cluster = stringify({ apiVersion: 'kubeadm.k8s.io/v1beta4', kind: 'ClusterConfiguration', ...rest });
+  const [, address = '', port = '6443'] = /^(.*?)(?::(\d+))?$/.exec(controlPlaneEndpoint) ?? [];
+  return {
+    ...plan,
+    entry: {
+      ...plan.entry,
+      api: address ? { kind: 'load-balancer', address, port: Number(port), declared: '' } : { kind: 'host' },
+    },
+    // Of two documents of a kind the first one counts.
+    kubernetes: { ...plan.kubernetes, overrides: { ...overrides, kubeadm: `${cluster}---\n${overrides.kubeadm}` } },
+  };
+}

@@ -1,0 +1,16 @@
+#!/bin/bash
+# `start_local_kubelet`: on a host that Slipway didn't set up, systemd starts the kubelet of /usr/local/bin from now on, with the arguments of before. Files of a package stay
+# as they are: its next update would put an older kubelet in the place of ours.
+
+start_local_kubelet() {
+  local program arguments folder=/etc/systemd/system/kubelet.service.d
+  read -r program arguments <<< "$(systemctl show kubelet -p ExecStart | sed -n 's/.* argv\[\]=\(.*\) ; ignore_errors=.*/\1/p')"
+  [ "${program##*/}" = kubelet ] || { echo "kubelet.service starts ${program:-nothing}, needed: the kubelet itself. Let it start /usr/local/bin/kubelet, then retry" >&2; return 1; }
+  if [ "$program" != /usr/local/bin/kubelet ]; then
+    mkdir -p $folder
+    printf '[Service]\nExecStart=\nExecStart=/usr/local/bin/kubelet %s\n' "$arguments" > $folder/99-slipway-program.conf
+    echo "$program stays; $folder/99-slipway-program.conf starts /usr/local/bin/kubelet instead"
+  fi
+  systemctl daemon-reload
+  systemctl restart kubelet
+}

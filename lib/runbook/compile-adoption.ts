@@ -1,0 +1,46 @@
+import type { Plan } from '@/lib/plan/schema';
+import { runnerOf } from '@/lib/plan/ssh-hosts';
+import { quoteAll } from '@/lib/text/quote';
+import { CompileError } from './compile-error';
+import { clusterSecrets, clusterStep, kubeconfigSecret } from './rainbond/cluster-step';
+import { type Runbook, runbookSchema } from './runbook';
+
+/**
+ * The install of a plan without Rainbond on a cluster of kubeadm that exists. It changes nothing: it proves that the plan's hosts are the cluster's nodes, Ready or
+ * not, and from then on the cluster has its page and its operations.
+ *
+ * @throws CompileError `no-runner`
+ */
+export function compileAdoption(plan: Plan): Runbook {
+  const host = runnerOf(plan)?.name;
+  if (!host) throw new CompileError('no-runner', {});
+  const runner = { host, kubeconfig: 'secret', zstd: false } as const;
+  const step = clusterStep(
+    { runner },
+    {
+      action: 'adopt-cluster',
+      phase: 'verify',
+      needs: [],
+      observe: 'exit 1',
+      act: `kubectl -n kube-system get configmap kubeadm-config -o name ||
+  { echo "Found no settings of kubeadm in this cluster. Slipway looks after clusters of kubeadm only; on others it installs Rainbond" >&2; exit 1; }`,
+      verify: `kubectl get nodes ${quoteAll(plan.hosts.map(({ name }) => name))} ||
+  { echo "Needed: a node for each host of the plan. Take the others out of it, or join them by Add hosts on the cluster's page" >&2; exit 1; }`,
+      estimateSeconds: 1,
+    },
+  );
+  return runbookSchema.parse({
+    formatVersion: 1,
+    kind: 'install',
+    plan: plan.name,
+    hosts: plan.hosts.map(({ name, address, roles }) => ({ name, address, roles })),
+    phases: [{ id: step.phase }],
+    secrets: clusterSecrets(plan, runner),
+    steps: [step],
+    watch: {
+      kubeconfigOutput: '',
+      namespaces: ['kube-system'],
+      existing: { secret: kubeconfigSecret, through: plan.kubernetes.apiThroughSsh ? host : '' },
+    },
+  });
+}
