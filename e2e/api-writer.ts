@@ -1,20 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { request } from 'node:https';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'yaml';
 import { lab } from './lab';
+import { keepWriting, type Writer } from './writer';
 
 type Kubeconfig = {
   clusters: [{ cluster: { server: string; 'certificate-authority-data': string } }];
   users: [{ user: { 'client-certificate-data': string; 'client-key-data': string } }];
-};
-
-/** What a client saw that wrote all the while. */
-export type Written = {
-  /** The longest time without an answer, milliseconds. */
-  silentMs: number;
-  /** Writes that were acknowledged and are not there. */
-  lost: string[];
 };
 
 /**
@@ -22,7 +14,7 @@ export type Written = {
  *
  * @param file the kubeconfig that a user downloads
  */
-export async function startWriting(file: string): Promise<{ stop: () => Promise<Written> }> {
+export async function startWriting(file: string): Promise<Writer> {
   const { clusters, users }: Kubeconfig = parse(await readFile(file, 'utf8'));
   const [{ cluster }] = clusters;
   const [{ user }] = users;
@@ -51,27 +43,16 @@ export async function startWriting(file: string): Promise<{ stop: () => Promise<
       asking.on('error', () => resolve(false));
       asking.end(JSON.stringify({ metadata: { name, labels: { written: run } } }));
     });
-  const acknowledged: string[] = [];
-  let silentMs = 0;
-  let going = true;
-  const writing = (async () => {
-    for (let count = 0, last = Date.now(); going; count++) {
-      const name = `written-${run}-${count}`;
-      if (await post(name)) {
-        acknowledged.push(name);
-        last = Date.now();
-      }
-      silentMs = Math.max(silentMs, Date.now() - last);
-      await sleep(500);
-    }
-  })();
-  return {
-    async stop() {
-      going = false;
-      await writing;
-      const there = new Set((await lab.kubectl('node1', `get configmaps -l written=${run} -o name`)).split('\n'));
-      await lab.kubectl('node1', `delete configmaps -l written=${run} --wait=false > /dev/null`);
-      return { silentMs, lost: acknowledged.filter((name) => !there.has(`configmap/${name}`)) };
+  return keepWriting(500, {
+    write: (id) => post(`written-${run}-${id}`),
+    async collect() {
+      const there = await lab.kubectl('node1', `get configmaps -l written=${run} -o name`);
+      // In one request: kubectl would delete five a second.
+      await lab.kubectl(
+        'node1',
+        `delete --raw '/api/v1/namespaces/default/configmaps?labelSelector=written=${run}' > /dev/null`,
+      );
+      return (there.match(/\d+$/gm) ?? []).map(Number);
     },
-  };
+  });
 }

@@ -1,8 +1,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { Report } from '@/lib/preflight/result';
 import { startWriting } from './api-writer';
+import { breakOff } from './break-off';
 import { type RunningConsole, startConsole } from './console';
 import {
   acceptAnew,
@@ -26,9 +27,9 @@ import {
   heldPods,
   nextBundle,
   nextVersion,
-  restoreEtcd,
   reviewRemoval,
   startRemoval,
+  startRestore,
   startTyped,
 } from './operations';
 import { endsWell, expectWholeLog, lastStored, linesInPage, readLikeAPerson, scrollUpAndBack } from './run-log';
@@ -47,8 +48,8 @@ let page: Page;
 let errors: string[];
 /** The file that a user downloads. */
 let kubeconfig = '';
-/** Operations that take a quarter of an hour more. */
-const asked = process.env.SLIPWAY_E2E_OPERATIONS === '1';
+/** Every operation is broken off once, which takes some minutes more. Without it only the renewal of certificates is. */
+const breaksAll = process.env.SLIPWAY_E2E_BREAK === '1';
 
 test.beforeAll(async ({ browser }) => {
   test.setTimeout(10 * 60_000);
@@ -182,9 +183,6 @@ async function startedUnits(): Promise<string[]> {
   return all;
 }
 
-const nodes = async () =>
-  (await lab.kubectl('node1', "get nodes --no-headers | awk '{print $1, $2}'")).trim().split('\n');
-
 test('kubectl sees three nodes Ready and etcd three voting members', async () => {
   const nodes = await lab.kubectl('node1', "get nodes --no-headers | awk '{print $2}'");
   expect(nodes.trim().split('\n')).toEqual(['Ready', 'Ready', 'Ready']);
@@ -259,19 +257,41 @@ test('the cluster survives the loss of the host that holds the VIP', async () =>
   expect(failover.etcdHealthyAfter).toBe(true);
 });
 
-test('a control plane that was installed anew joins again, once its new key is accepted', async () => {
+/** Writes through the API's virtual address during an operation. Nothing that was acknowledged is lost, and no pause is longer than announced. */
+async function whileWriting(operation: string, announcedSeconds: number, run: () => Promise<void>): Promise<void> {
+  const writer = await startWriting(kubeconfig);
+  await run().catch(async (error: unknown) => {
+    await writer.stop().catch(() => {});
+    throw error;
+  });
+  const { silentMs, lost } = await writer.stop();
+  console.log(`${operation}: the API was silent for ${silentMs} ms at the longest, announced: ${announcedSeconds} s`);
+  expect(lost).toEqual([]);
+  expect(silentMs).toBeLessThan(announcedSeconds * 1000);
+}
+
+/** The longest pause of the API, as the open page of an operation announces it. */
+const announced = async () =>
+  Number(/(\d+) seconds at most/.exec((await page.getByText(/^The API at \S+ pauses/).textContent()) ?? '')?.[1]);
+
+/** @param seconds less than the open run takes */
+const ends = (good: Locator, seconds: number) =>
+  breaksAll ? breakOff(page, running, seconds, good) : endsWell(page, good, 20 * 60_000);
+
+test('a control plane that is lost with its disk is replaced, once the new key is accepted', async () => {
   test.setTimeout(8 * 60_000);
   const name = 'node3';
-  await lab.run('down', name);
-  await lab.run('up', name);
-  facts = await lab.facts(3);
-  await acceptAnew(page, facts, name);
-  await review(page);
-  const pressed = await install(page);
-  await endsWell(page, succeeded(), 6 * 60_000);
-  console.log(`${name} anew: ${((Date.now() - pressed) / 1000).toFixed(0)} s`);
-  const nodes = await lab.kubectl('node1', "get nodes --no-headers | awk '{print $1, $2}'");
-  expect(nodes.trim().split('\n')).toEqual(facts.hosts.map((host) => `${host.name} Ready`));
+  await reviewRemoval(page, planAddress(page), name);
+  await whileWriting('a host is replaced', await announced(), async () => {
+    await lab.run('down', name);
+    await lab.run('up', name);
+    facts = await lab.facts(3);
+    await acceptAnew(page, facts, name);
+    await review(page);
+    await install(page);
+    await ends(succeeded(), 40);
+  });
+  expect(await lab.nodes()).toEqual(facts.hosts.map((host) => `${host.name} Ready`));
   expect(await lab.votingMembers()).toBe(3);
 });
 
@@ -291,7 +311,7 @@ test('a worker joins the finished cluster in a later run, and what was done befo
   await review(page);
   await install(page);
   await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'), 5 * 60_000);
-  expect(await nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready', 'node4 Ready']);
+  expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready', 'node4 Ready']);
   expect(await lab.ssh('node1', 'stat -c %Y /etc/kubernetes/pki/ca.crt')).toBe(before);
 });
 
@@ -306,29 +326,18 @@ test('a worker that was installed anew joins again at once, though Kubernetes st
   expect(await lab.ssh('node4', 'systemctl is-active kubelet')).toBe('active\n');
 });
 
-/** Writes through the API's virtual address during an operation. Whatever the operation: nothing that was acknowledged is lost. */
-async function whileWriting(operation: string, mostSilentMs: number, run: () => Promise<void>): Promise<void> {
-  const writer = await startWriting(kubeconfig);
-  await run().finally(async () => {
-    const { silentMs, lost } = await writer.stop();
-    console.log(`${operation}: the API was silent for ${silentMs} ms at the longest`);
-    expect(lost).toEqual([]);
-    expect(silentMs).toBeLessThan(mostSilentMs);
-  });
-}
-
 test('the worker leaves; a budget holds it up, and says so, until its pods are healthy', async () => {
   test.setTimeout(8 * 60_000);
   const held = await heldPods('node4', 'node2');
-  await whileWriting('a host leaves', 15_000, async () => {
-    await reviewRemoval(page, planAddress(page), 'node4');
+  await reviewRemoval(page, planAddress(page), 'node4');
+  await whileWriting('a host leaves', await announced(), async () => {
     await expect(page.getByText('default/by-hand', { exact: true })).toBeVisible();
     await page.getByRole('checkbox', { name: 'I accept the risks that are listed here' }).check();
     await startRemoval(page, 'lab', 'node4');
     await held.released(page);
-    await endsWell(page, page.getByText('node4 has left the cluster'), 6 * 60_000);
+    await ends(page.getByText('node4 has left the cluster'), 10);
   });
-  expect(await nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
+  expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
   await lab.run('down', 'node4');
 });
 
@@ -343,8 +352,7 @@ const served = () =>
     ),
   );
 
-test('certificates that end tomorrow are renewed from the cluster’s page, one control plane after the other', async () => {
-  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
+test('certificates that end tomorrow are renewed from the cluster’s page, though console and host die at a random point', async () => {
   test.setTimeout(12 * 60_000);
   for (const { name } of facts.hosts)
     await lab.ssh(
@@ -357,17 +365,18 @@ test('certificates that end tomorrow are renewed from the cluster’s page, one 
   await expect(page.getByText('Certificates expire tomorrow')).toBeVisible({ timeout: 3 * 60_000 });
   const before = await served();
   expect(before.join()).toContain('Certificate will expire');
-  await whileWriting('certificates', 15_000, async () => {
-    await page.getByRole('link', { name: 'Renew certificates', exact: true }).click();
+  await page.getByRole('link', { name: 'Renew certificates', exact: true }).click();
+  await whileWriting('certificates', await announced(), async () => {
     await page.getByRole('button', { name: 'Renew on 3 control planes' }).click();
-    await endsWell(page, page.getByText('The certificates are renewed'), 9 * 60_000);
+    await page.waitForURL(/\/runs\/\d+/);
+    await breakOff(page, running, 35, page.getByText('The certificates are renewed'));
   });
   for (const [index, shown] of (await served()).entries()) {
     expect(shown.match(/serial=.*/g)).toHaveLength(2);
     for (const serial of shown.match(/serial=.*/g) ?? []) expect(before[index]).not.toContain(serial);
     expect(shown).not.toContain('Certificate will expire');
   }
-  expect(await nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
+  expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
   expect(await lab.votingMembers()).toBe(3);
 });
 
@@ -387,11 +396,18 @@ test('a snapshot of etcd comes to the console, and can’t be read there or on a
     expect(await lab.ssh(name, `grep -rlF ${secret} /var/lib/slipway /run/slipway /tmp /root || true`)).toBe('');
 });
 
-test('the whole cluster goes back to it, and works', async () => {
+test('etcd is wrecked on every host; the whole cluster goes back to the snapshot, and works', async () => {
   test.setTimeout(12 * 60_000);
   await lab.kubectl('node1', 'create configmap later --from-literal=a=b');
   await lab.kubectl('node1', 'delete secret before');
-  await restoreEtcd(page, planAddress(page), 'lab');
+  for (const { name } of facts.hosts)
+    await lab.ssh(
+      name,
+      'pkill -STOP -x etcd; shred -n 1 -s 1M /var/lib/etcd/member/{snap/db,wal/*.wal}; pkill -KILL -x etcd',
+    );
+  await expect.poll(() => lab.apiReady(facts)).toBe(false);
+  await startRestore(page, planAddress(page), 'lab');
+  await ends(page.getByText('The cluster is as the snapshot had it'), 40);
   const there = await lab.kubectl('node1', 'get secrets,configmaps -n default -o name');
   expect(there).toContain('secret/before');
   expect(there).not.toContain('configmap/later');
@@ -401,7 +417,7 @@ test('the whole cluster goes back to it, and works', async () => {
     await lab.kubectl('node1', `-n kube-system rollout status ${owner} --timeout=120s`);
   for (const { name } of facts.hosts)
     expect(await lab.ssh(name, 'ls /var/lib/slipway/etcd /var/lib/etcd')).not.toMatch(/sealed|slipway-new|unfinished/);
-  await expect.poll(nodes, { timeout: 2 * 60_000 }).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
+  await expect.poll(lab.nodes, { timeout: 2 * 60_000 }).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
 });
 
 test('snapshots are taken by schedule once it is on', async () => {
@@ -422,7 +438,6 @@ test('etcd is defragmented from the same page', async () => {
 });
 
 test('Kubernetes gets its next minor version, once a bundle has it', async () => {
-  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
   const next = await nextBundle(facts);
   test.skip(next === null, 'there is no second version of Kubernetes: see CONTRIBUTING.md');
   test.setTimeout(30 * 60_000);
@@ -444,9 +459,9 @@ test('Kubernetes gets its next minor version, once a bundle has it', async () =>
   const accept = page.getByRole('checkbox', { name: 'I accept the risks that are listed here' });
   if (await accept.isVisible()) await accept.check();
   await expect(page.getByRole('button', { name: 'Upgrade Kubernetes…' })).toBeEnabled({ timeout: 60_000 });
-  await whileWriting('the next minor version', 15_000, async () => {
+  await whileWriting('the next minor version', await announced(), async () => {
     await startTyped(page, 'Upgrade Kubernetes…', 'lab', 'Upgrade lab');
-    await endsWell(page, page.getByText(`The cluster runs Kubernetes ${nextVersion}`), 28 * 60_000);
+    await ends(page.getByText(`The cluster runs Kubernetes ${nextVersion}`), 400);
   });
   expect(await lab.kubectl('node1', "get nodes --no-headers | awk '{print $2, $5}' | sort -u")).toBe(
     `Ready ${nextVersion}\n`,
@@ -468,7 +483,7 @@ test('the plan says what the cluster is now, and an install leaves it alone', as
     page.getByText('Nothing had to be changed').or(page.getByText(/^Kubernetes runs on/)),
     5 * 60_000,
   );
-  expect(await nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
+  expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
 });
 
 test('the page threw no error of its own', () => {

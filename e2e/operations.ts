@@ -39,20 +39,14 @@ export async function startTyped(page: Page, button: string, name: string, confi
 }
 
 /** The cluster goes back to its newest snapshot. */
-export async function restoreEtcd(page: Page, plan: string, name: string): Promise<void> {
+export async function startRestore(page: Page, plan: string, name: string): Promise<void> {
   await page.goto(`${plan}/cluster`);
   await page
     .getByRole('link', { name: /^Restore…/ })
     .first()
     .click();
   await expect(page.getByText(/Everything that was created, changed or deleted in the cluster since/)).toBeVisible();
-  await page.getByRole('button', { name: 'Restore etcd…' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByRole('textbox').fill(name);
-  await dialog.getByRole('button', { name: `Restore ${name}` }).click();
-  const began = Date.now();
-  await endsWell(page, page.getByText('The cluster is as the snapshot had it'), 9 * 60_000);
-  console.log(`restored after ${Math.round((Date.now() - began) / 1000)} s`);
+  await startTyped(page, 'Restore etcd…', name, `Restore ${name}`);
 }
 
 /** To what the removal of this host would do. */

@@ -1,0 +1,52 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect } from '@playwright/test';
+
+/** What a client saw that wrote all the while. */
+export type Written = {
+  /** The longest time from one acknowledged write to the next, milliseconds. */
+  silentMs: number;
+  acknowledged: number;
+  /** Writes that were acknowledged and are not there. */
+  lost: number[];
+};
+
+export type Writer = {
+  /** Waits for twenty more writes. */
+  goesOn: () => Promise<void>;
+  stop: () => Promise<Written>;
+};
+
+type Store = {
+  /** Whether it was acknowledged. */
+  write: (id: number) => Promise<boolean>;
+  /** What is there; it is deleted. */
+  collect: () => Promise<number[]>;
+};
+
+/** Writes one number after the other, until `stop`. */
+export function keepWriting(pauseMs: number, store: Store): Writer {
+  const acknowledged: number[] = [];
+  let silentMs = 0;
+  let going = true;
+  const writing = (async () => {
+    for (let id = 0, last = Date.now(); going; id++) {
+      const taken = await store.write(id);
+      silentMs = Math.max(silentMs, Date.now() - last);
+      if (taken) {
+        acknowledged.push(id);
+        last = Date.now();
+      }
+      await sleep(pauseMs);
+    }
+  })();
+  return {
+    goesOn: () =>
+      expect.poll(() => acknowledged.length, { timeout: 8 * 60_000 }).toBeGreaterThan(acknowledged.length + 20),
+    async stop() {
+      going = false;
+      await writing;
+      const there = new Set(await store.collect());
+      return { silentMs, acknowledged: acknowledged.length, lost: acknowledged.filter((id) => !there.has(id)) };
+    },
+  };
+}
