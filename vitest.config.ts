@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
 import { configDefaults, defineConfig } from 'vitest/config';
 
@@ -24,8 +24,8 @@ export default defineConfig({
     // (lib/store/testing-server.ts).
     env: { SLIPWAY_DATA: `${ownFolder}-data`, ...(!onLab && { TMPDIR: `${ownFolder}-files` }) },
     globalSetup: [onLab ? 'lab/test-hosts.ts' : 'lib/store/testing-server.ts'],
-    // By default one processor is left free, which is half of them where there are two.
-    maxWorkers: '100%',
+    // Tests wait a quarter of their time, for servers and deadlines.
+    maxWorkers: availableParallelism() + 1,
     testTimeout: 15_000,
     // The first file to need a database waits for its start.
     hookTimeout: 60_000,
