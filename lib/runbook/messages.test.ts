@@ -60,3 +60,13 @@ describe.each(['en', 'zh'] as const)('%s', (language) => {
     expect(Object.keys(messages(language).errors).sort()).toEqual([...compileErrorCodes].sort());
   });
 });
+
+test('no step looks or proves with a file of /run/slipway, which is there only while it acts', () => {
+  const wrong = [...runbooks, ...operations]
+    .flatMap(({ steps }) => steps)
+    .filter(({ files, observe, verify }) => {
+      const scripts = `${observe}${verify}`.replaceAll(/@\{sha256:[^}]*\}/g, '');
+      return files.some(({ path }) => path.startsWith('/run/slipway/') && scripts.includes(path));
+    });
+  expect(wrong.map(({ id }) => id)).toEqual([]);
+});
