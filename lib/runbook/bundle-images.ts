@@ -19,7 +19,7 @@ export type BundleImage = BundleFile & {
 
 /** What a bundle has of Kubernetes' own images. */
 export type KubernetesImages = {
-  /** Those with an API server, controller manager, scheduler or etcd: only control planes get them. */
+  /** Those with nothing but an API server, controller manager, scheduler or etcd: only control planes get them. */
   controlPlaneImages: BundleImage[];
   /** All others: pause, kube-proxy, CoreDNS, the pod network. */
   nodeImages: BundleImage[];
@@ -83,7 +83,9 @@ export function kubernetesImages(
   for (const name of ['etcd', 'coredns', 'pause'].filter(isNeeded)) {
     if (!tags.some((tag) => imageName(tag) === name)) throw new CompileError('bundle-lacks-image', { image: name });
   }
-  const forControlPlane = ({ tags }: BundleImage) => tags.some((tag) => controlPlaneNames.includes(imageName(tag)));
+  // One archive may hold kube-proxy or pause beside them, which workers need too.
+  const forControlPlane = ({ tags }: BundleImage) =>
+    tags.length > 0 && tags.every((tag) => controlPlaneNames.includes(imageName(tag)));
   return {
     controlPlaneImages: images.filter(forControlPlane),
     nodeImages: images.filter((image) => !forControlPlane(image)),

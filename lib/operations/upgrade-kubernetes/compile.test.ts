@@ -117,3 +117,10 @@ test('Rainbond 5.17 on Kubernetes’ etcd gets its copy of the certificate that 
   expect(before(steps, 'renew-rainbond-etcd/node-1')).toContain('upgrade-control-plane/node-3');
   expect(before(steps, 'upgrade-verify/node-1')).toContain('renew-rainbond-etcd/node-1');
 });
+
+test('a worker gets kube-proxy also from an archive that has the control plane’s images beside it', () => {
+  const [first] = own.bundle.images;
+  const images = first ? [{ ...first, tags: own.bundle.images.flatMap(({ tags }) => tags) }] : [];
+  const step = stepsOf({ bundle: { ...own.bundle, images } }).find(({ id }) => id === 'images-node/node-4');
+  expect(step?.verify).toContain('kube-proxy:v1.37.3');
+});
