@@ -26,3 +26,7 @@ it('shows a viewer no link to settings', () => {
   expect(pagesFor('viewer')).toEqual(['plans', 'runs']);
   expect(pagesFor('operator')).toContain('settings');
 });
+
+it('an operation belongs to its cluster', () => {
+  expect(stageOfPath('/plans/p/operations/add-hosts')).toBe('cluster');
+});

@@ -36,5 +36,6 @@ export type Stage = 'plan' | 'preflight' | 'review' | 'run' | 'cluster';
 export function stageOfPath(path: string): Stage {
   const [, , third] = path.split('/').filter(Boolean);
   if (third === 'runs') return 'run';
+  if (third === 'operations') return 'cluster';
   return third === 'review' || third === 'preflight' || third === 'cluster' ? third : 'plan';
 }

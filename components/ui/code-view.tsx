@@ -29,6 +29,8 @@ const Row = styled('div')({
   '& .source': {
     // What the line leaves, and above a line that is too long for both; its end, the field's own name, is what counts.
     flex: '1 1 0',
+    // Or its text would widen the row, and cover the value.
+    width: 0,
     minWidth: '35%',
     boxSizing: 'border-box',
     padding: '0 14px 0 24px',
