@@ -80,9 +80,9 @@ make_cgroups() {
       for f in /sys/fs/cgroup "$lab"; do sed 's/[^ ]*/+&/g' "$f/cgroup.controllers" > "$f/cgroup.subtree_control" || true; done
     fi
     # Real hosts have processors of their own. By default all hosts together would weigh as much as one process of a browser or a build
-    # beside them, and lose their leaders and virtual addresses to it.
-    [ ! -f "$lab/cpu.shares" ] || echo 8192 > "$lab/cpu.shares"
-    [ ! -f "$lab/cpu.weight" ] || echo 800 > "$lab/cpu.weight"
+    # beside them, and lose their leaders and virtual addresses to it. Much more would starve the console.
+    [ ! -f "$lab/cpu.shares" ] || echo 3072 > "$lab/cpu.shares"
+    [ ! -f "$lab/cpu.weight" ] || echo 300 > "$lab/cpu.weight"
     mkdir -p "$d"
     case $d in */cpuset/*)
       for f in cpus mems; do
