@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { RunningConsole } from './console';
 import { lab } from './lab';
-import { endsWell, linesInPage } from './run-log';
+import { endsWell, failureOf, linesInPage } from './run-log';
 
 /** Between 0 and 1. It is printed, so that SLIPWAY_E2E_BREAK_AT can repeat a run that failed. */
 const chance = Number(process.env.SLIPWAY_E2E_BREAK_AT ?? Math.random().toFixed(2));
@@ -23,7 +23,9 @@ export async function breakOff(page: Page, running: RunningConsole, seconds: num
   await running.kill();
   await lab.run('kill', host);
   await Promise.all([lab.run('start', host), running.restart()]);
-  const retry = page.getByRole('button', { name: /^Retry (all \d+ failed steps|.* on \S+)$/ }).first();
+  const retry = failureOf(page)
+    .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on \S+)$/ })
+    .first();
   await expect
     .poll(async () => (await good.first().isVisible()) || retry.isVisible(), {
       timeout: 20 * 60_000,
@@ -32,7 +34,7 @@ export async function breakOff(page: Page, running: RunningConsole, seconds: num
     .toBe(true);
   if (await retry.isVisible()) {
     await retry.click({ timeout: 6 * 60_000 });
-    await expect(page.getByRole('region', { name: 'What failed first' })).toBeHidden();
+    await expect(failureOf(page)).toBeHidden();
   }
   await endsWell(page, good, 20 * 60_000);
 }

@@ -130,7 +130,7 @@ test('all certificates have expired and the API is silent: the same button bring
   expect(await lab.apiReady(facts)).toBe(false);
   await open('Renew certificates…');
   await expect(page.getByText(/^Found not Ready: node1/)).toBeVisible();
-  await page.getByRole('button', { name: 'Renew on 3 control planes' }).click();
+  await page.getByRole('button', { name: 'Renew on 4 hosts' }).click();
   await ends('The certificates are renewed');
   await expect.poll(lab.nodes, { timeout: 2 * 60_000 }).toEqual(ready(all));
 });
@@ -177,6 +177,8 @@ test('the worker leaves', async () => {
 });
 
 test('two of three control planes are lost for good, and the last one goes on from a snapshot', async () => {
+  // The lab's image of the next etcd lacks it.
+  await lab.ssh('node1', 'cp "$(find /var/lib/containerd -name etcdutl -print -quit)" /usr/local/bin/');
   await backUpEtcd(page, planAddress(page));
   for (const name of planes.slice(1)) await lab.run('down', name);
   await expect.poll(() => lab.apiReady(facts)).toBe(false);

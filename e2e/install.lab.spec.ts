@@ -25,6 +25,7 @@ import { type LabUpstream, labUpstream, toUpstream } from './lab-upstream';
 import {
   backUpEtcd,
   heldPods,
+  installZstd,
   nextBundle,
   nextVersion,
   reviewRemoval,
@@ -339,6 +340,8 @@ test('the worker leaves; a budget holds it up, and says so, until its pods are h
   });
   expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
   await lab.run('down', 'node4');
+  // Without node4 they have no other place, and would hold the upgrade up for good.
+  await lab.kubectl('node1', 'delete poddisruptionbudgets,deployments,pods --all --wait=false');
 });
 
 /** Serial and end of what etcd and the API server of each control plane show. */
@@ -367,7 +370,7 @@ test('certificates that end tomorrow are renewed from the cluster’s page, thou
   expect(before.join()).toContain('Certificate will expire');
   await page.getByRole('link', { name: 'Renew certificates', exact: true }).click();
   await whileWriting('certificates', await announced(), async () => {
-    await page.getByRole('button', { name: 'Renew on 3 control planes' }).click();
+    await page.getByRole('button', { name: 'Renew on 3 hosts' }).click();
     await page.waitForURL(/\/runs\/\d+/);
     await breakOff(page, running, 35, page.getByText('The certificates are renewed'));
   });
@@ -446,7 +449,11 @@ test('Kubernetes gets its next minor version, once a bundle has it', async () =>
     await page.goto(`${plan}/cluster`);
     await page.getByRole('link', { name: 'Upgrade Kubernetes…' }).click();
   };
+  // The lab's bundles are packed by zstd. For hosts without it the console would unpack and send a gigabyte.
+  await installZstd(facts);
   await page.goto(plan);
+  await checkHosts(page);
+  await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled();
   await artifacts(page, facts);
   await upgradePage();
   await expect(page.getByText(/none of it is a next step/).first()).toBeVisible({ timeout: 60_000 });

@@ -3,9 +3,9 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, install, openStep, pageErrors, planAddress, planForLab, review, saved } from './journey';
+import { pageErrors, planAddress } from './journey';
 import { type LabFacts, lab } from './lab';
-import { choose } from './rainbond';
+import { clusterWithMysql } from './mysql';
 import { endsWell } from './run-log';
 
 /** MySQL on three hosts goes back to a backup, from the cluster's page. Workloads with the names of Rainbond's stand for it. */
@@ -30,18 +30,7 @@ test.beforeAll(async ({ browser }) => {
   running = await startConsole();
   page = await browser.newPage();
   errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
-  await planForLab(page, facts);
-  await openStep(page, 'Database');
-  await choose(page, /^Database$/, /^MySQL on three hosts/);
-  await saved(page);
-  await review(page);
-  await install(page);
-  // The lab's images have names of its own; the plan asks for the makers'.
-  const tag = (image: string) =>
-    `until ctr -n k8s.io images tag --force docker.io/lab/${image} docker.io/library/${image}; do sleep 2; done 2> /dev/null`;
-  await Promise.all(facts.hosts.map(({ name }) => lab.ssh(name, `${tag('mysql:8.4')}; ${tag('haproxy:3.2')}`)));
-  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 25 * 60_000);
+  await clusterWithMysql(page, running.ownerLink, facts);
   plan = planAddress(page);
 });
 test.afterAll(async () => {

@@ -135,3 +135,8 @@ export async function nextBundle(facts: LabFacts): Promise<string | null> {
   await exec('bash', ['-c', packages, facts.bundle, next]);
   return next;
 }
+
+export async function installZstd({ bundle, hosts }: LabFacts): Promise<void> {
+  const install = `lab/lab ssh "$1" 'cat > /tmp/zstd.deb && dpkg -i /tmp/zstd.deb' < "$0"/packages/debian-12/zstd_*.deb`;
+  await Promise.all(hosts.map(({ name }) => exec('bash', ['-c', install, bundle, name])));
+}

@@ -6,6 +6,7 @@ import { type RunningConsole, startConsole } from './console';
 import { createOwner, field, install, openStep, pageErrors, planAddress, planForLab, review, saved } from './journey';
 import { type LabFacts, lab } from './lab';
 import { offlineBundle } from './lab-upstream';
+import { memberHosts, startCommitting, wholeGroup, withoutPower } from './mysql';
 import {
   applicationVip,
   choose,
@@ -18,6 +19,7 @@ import {
   storageForRainbond,
   uninstallRainbond,
 } from './rainbond';
+import type { Writer } from './writer';
 
 /**
  * Three bare hosts and the real Rainbond: its chart, its operator and its Go components, with a group of databases, from a folder that
@@ -31,12 +33,11 @@ test.skip(() => !present, `there is no real Rainbond in ${source}`);
 
 /** Most sites have names of their own; the lab knows its hosts as these. */
 const names = ['web-a', 'web-b', 'db-1'];
-const nodes = ['node1', 'node2', 'node3'];
 const image = 'goodrain.me/lab/hello:1';
 /** Long after a good end, which takes 8 minutes where nothing else runs: a slow machine is no fault of an install. */
 const mostMinutes = 25;
 
-/** With the tests that were not seen whole on the real Rainbond yet. */
+/** With the tests that take a quarter of an hour more. */
 const asked = process.env.SLIPWAY_E2E_OPERATIONS === '1';
 
 let facts: LabFacts;
@@ -48,9 +49,7 @@ let errors: string[];
 
 test.beforeAll(async ({ browser }) => {
   if (!present) return;
-  test.setTimeout(60 * 60_000);
-  // With another cluster beside it, hosts of two processors lose their virtual address.
-  await lab.alone();
+  test.setTimeout(20 * 60_000);
   await lab.run('bundle', 'real');
   const fresh = await lab.fresh(3);
   facts = { ...fresh, hosts: fresh.hosts.map((host, index) => ({ ...host, name: names[index] ?? host.name })) };
@@ -91,8 +90,10 @@ test('Rainbond is chosen, and nothing blocks it once it has storage', async () =
 });
 
 test('it is installed, and every proof is green', async () => {
-  test.setTimeout((mostMinutes + 2) * 60_000);
+  test.setTimeout((mostMinutes + 45) * 60_000);
   await review(page);
+  // Two processors have no room for another cluster beside it.
+  await lab.alone();
   const pressed = await install(page);
   await storageForRainbond();
   await rainbondRuns(page, mostMinutes);
@@ -109,10 +110,6 @@ test('the last page of the run says where the console is and how to get in, and 
   expect(answer.status).toBe(200);
   expect(await answer.text()).toContain('rbd-app-ui');
 });
-
-/** How many members of the group of MySQL are ready. */
-const members = () =>
-  lab.kubectl('node1', "-n slipway-database get daemonset mysql -o 'jsonpath={.status.numberReady}'").catch(String);
 
 /** Keys of region-config, as a console elsewhere is given them. */
 async function regionConfig(): Promise<{ address: URL; certificate: string; key: string }> {
@@ -149,21 +146,6 @@ test('the region’s API answers at the entry to the certificate of region-confi
     said: expect.stringMatching(/^HTTP\/1\.1 200/),
   });
   expect(await askRegion(false)).toMatchObject({ said: '' });
-});
-
-test('another address of the entry reaches all that runs, with the next install', async () => {
-  test.skip(process.env.SLIPWAY_E2E_ADDRESS !== '1', 'asked for by name: see CONTRIBUTING.md');
-  test.setTimeout(10 * 60_000);
-  const address = applicationVip(facts).replace(/\d+$/, '102');
-  await page.goto(planAddress(page));
-  await openStep(page, 'Entry');
-  await field(page, 'entry.application.address').fill(address);
-  await saved(page);
-  await review(page);
-  await install(page);
-  await rainbondRuns(page, 8);
-  expect(await (await fetch(`http://${address}:7070`)).text()).toContain('rbd-app-ui');
-  expect(await askRegion()).toEqual({ host: address, said: expect.stringMatching(/^HTTP\/1\.1 200/) });
 });
 
 test('an image is pushed to the built-in registry, and every node runs it from there', async () => {
@@ -215,13 +197,23 @@ test('the console runs twice, on two hosts', async () => {
   expect(new Set(on).size).toBe(2);
 });
 
-test('the platform survives the loss of the host that holds the address of the API', async () => {
-  test.setTimeout(6 * 60_000);
+async function nothingLost(writer: Writer): Promise<void> {
+  await writer.goesOn();
+  const { silentMs, acknowledged, lost } = await writer.stop();
+  console.log(`Rainbond’s database: ${silentMs} ms without writes, ${acknowledged} acknowledged`);
+  expect(lost).toEqual([]);
+}
+
+test('the platform survives the loss of the host that holds the address of the API, and loses no transaction', async () => {
+  test.setTimeout(10 * 60_000);
+  const holder = await lab.holderOf(memberHosts, facts.vip);
+  const writer = await startCommitting(facts, holder === 'node1' ? 'node2' : 'node1');
   const failover = await lab.failover();
   expect(failover).toMatchObject({ etcdHealthyAfter: true, backMs: expect.any(Number) });
   expect(failover.vipNow).not.toBeNull();
   // The databases with it: the host that is back joins their group by itself.
-  await expect.poll(members, { timeout: 3 * 60_000 }).toBe(String(facts.hosts.length));
+  await wholeGroup(facts);
+  await nothingLost(writer);
 });
 
 test('console and an application answer again after the loss of the host that holds their address', async () => {
@@ -236,12 +228,12 @@ test('console and an application answer again after the loss of the host that ho
      kubectl patch serviceaccount default -p '{"imagePullSecrets":[{"name":"rbd-hub-credentials"}]}'`,
   );
   await deployApplication(image);
-  const holder = (await lab.holderOf(nodes, applicationVip(facts))) ?? '';
+  const holder = (await lab.holderOf(memberHosts, applicationVip(facts))) ?? '';
   const outage = await killUnderLoad(facts, holder);
   console.log(`outage after the loss of ${holder}: console ${outage.console} ms, application ${outage.application} ms`);
   expect(outage).toEqual({ console: expect.any(Number), application: expect.any(Number) });
   // The host that is back joins the databases' group by itself.
-  await expect.poll(members, { timeout: 3 * 60_000 }).toBe(String(facts.hosts.length));
+  await wholeGroup(facts);
 });
 
 /** What is done to rbd-mq, and the cause that it has to be told as. */
@@ -271,6 +263,35 @@ test('the cluster page says what is there now, and why a part of Rainbond is dow
     await lab.kubectl('node1', '-n rbd-system rollout undo deployment rbd-mq');
     await noCause(page);
   }
+});
+
+test('all hosts lose their power, and the platform comes back by itself with every transaction', async () => {
+  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
+  test.setTimeout(15 * 60_000);
+  const writer = await startCommitting(facts, 'node1');
+  await writer.goesOn();
+  await withoutPower(memberHosts, async () => expect(await lab.apiReady(facts)).toBe(false));
+  await nothingLost(writer);
+  await wholeGroup(facts);
+  await expect(async () => {
+    expect(await (await fetch(`http://${applicationVip(facts)}:7070`)).text()).toContain('rbd-app-ui');
+    expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
+  }).toPass({ timeout: 8 * 60_000, intervals: [3_000] });
+});
+
+test('another address of the entry reaches all that runs, with the next install', async () => {
+  test.skip(!asked && process.env.SLIPWAY_E2E_ADDRESS !== '1', 'asked for by name: see CONTRIBUTING.md');
+  test.setTimeout(10 * 60_000);
+  const address = applicationVip(facts).replace(/\d+$/, '102');
+  await page.goto(planAddress(page));
+  await openStep(page, 'Entry');
+  await field(page, 'entry.application.address').fill(address);
+  await saved(page);
+  await review(page);
+  await install(page);
+  await rainbondRuns(page, 8);
+  expect(await (await fetch(`http://${address}:7070`)).text()).toContain('rbd-app-ui');
+  expect(await askRegion()).toEqual({ host: address, said: expect.stringMatching(/^HTTP\/1\.1 200/) });
 });
 
 test('it is taken off again, and Kubernetes stays', async () => {

@@ -26,13 +26,16 @@ export async function lastStored(page: Page): Promise<number> {
   return (await storedLines(page)).at(-1)?.seq ?? 0;
 }
 
+/** Not by its role, for which the browser would work out the names of all elements at each look. */
+export const failureOf = (page: Page): Locator => page.locator('[aria-label="What failed first"]');
+
 /**
  * Waits for the run to end as it should. One that failed is not waited for any longer, and the error carries what the page says of it:
  * where a picture can't be had, it is all there is to go by.
  */
 export async function endsWell(page: Page, good: Locator, timeout: number): Promise<void> {
-  const failure = page.getByRole('region', { name: 'What failed first' });
-  // Seldom: to look for a region by its name takes the processor that hosts and console share here.
+  const failure = failureOf(page);
+  // Seldom: to look through the page takes the processor that hosts and console share here.
   await expect
     .poll(async () => (await good.first().isVisible()) || (await failure.isVisible()), { timeout, intervals: [2_000] })
     .toBe(true)

@@ -1,0 +1,60 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { chromium } from '@playwright/test';
+import { type RunningConsole, startConsole } from '../e2e/console';
+import { lab } from '../e2e/lab';
+import { clusterWithMysql, memberHosts, startCommitting, wholeGroup, withoutPower } from '../e2e/mysql';
+import type { Written } from '../e2e/writer';
+import { takeover } from '../lib/modules/database/mysql-group/availability';
+import { browserOptions } from './parts/browser';
+
+/**
+ * `./slipway bench services`: three hosts get MySQL from the browser. Five times the host that writes loses its power while a client on another one commits, then
+ * all three do. Seconds without writes, against what the availability model says, and transactions that were acknowledged and are gone.
+ */
+const kills = 5;
+const secondsOf = ({ silentMs }: Written) => Math.round(silentMs / 100) / 10;
+
+let running: RunningConsole | undefined;
+const browser = await chromium.launch(browserOptions());
+try {
+  await lab.run('bundle', 'standin', 'mysql');
+  const facts = await lab.fresh(3);
+  running = await startConsole();
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+  await clusterWithMysql(page, running.ownerLink, facts);
+  await page.close();
+
+  const measure = async (names: string[]): Promise<Written> => {
+    const client = memberHosts.find((name) => !names.includes(name));
+    const writer = await startCommitting(facts, client ?? 'node1');
+    await writer.goesOn();
+    await withoutPower(names, client ? writer.goesOn : () => sleep(1_000));
+    await writer.goesOn();
+    const written = await writer.stop();
+    console.log(
+      `${names}: ${secondsOf(written)} s without writes, ${written.lost.length} of ${written.acknowledged} lost`,
+    );
+    return written;
+  };
+  const single: Written[] = [];
+  while (single.length < kills) single.push(await measure([await wholeGroup(facts)]));
+  await wholeGroup(facts);
+  const powerCut = await measure(memberHosts);
+  const all = [...single, powerCut];
+  const lost = all.flatMap((each) => each.lost).length;
+  console.log(
+    JSON.stringify({
+      without_writes_s: single.map(secondsOf),
+      model_s: takeover,
+      ratio: Number((Math.max(...single.map(secondsOf)) / takeover.to).toFixed(2)),
+      power_cut_s: secondsOf(powerCut),
+      acknowledged: all.reduce((sum, each) => sum + each.acknowledged, 0),
+      lost,
+    }),
+  );
+  if (lost > 0) process.exitCode = 1;
+} finally {
+  await browser.close();
+  await running?.stop();
+  await lab.run('down');
+}

@@ -1,0 +1,108 @@
+import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { expect, type Page } from '@playwright/test';
+import { type Connection, createConnection, type RowDataPacket } from 'mysql2/promise';
+import ssh2 from 'ssh2';
+import { createOwner, install, openStep, planForLab, review, saved } from './journey';
+import { type LabFacts, lab } from './lab';
+import { choose } from './rainbond';
+import { endsWell } from './run-log';
+import { keepWriting, type Writer } from './writer';
+
+/** The group of MySQL on the lab's three hosts, from outside the product. */
+
+export const memberHosts = ['node1', 'node2', 'node3'];
+
+/** From a new console to a cluster with the group. The lab's bundle has to have `mysql`. */
+export async function clusterWithMysql(page: Page, ownerLink: string, facts: LabFacts): Promise<void> {
+  await createOwner(page, ownerLink);
+  await planForLab(page, facts);
+  await openStep(page, 'Database');
+  await choose(page, /^Database$/, /^MySQL on three hosts/);
+  await saved(page);
+  await review(page);
+  await install(page);
+  // The lab's images have names of its own; the plan asks for the makers'.
+  const tag = (image: string) =>
+    `until ctr -n k8s.io images tag --force docker.io/lab/${image} docker.io/library/${image}; do sleep 2; done 2> /dev/null`;
+  await Promise.all(facts.hosts.map(({ name }) => lab.ssh(name, `${tag('mysql:8.4')}; ${tag('haproxy:3.2')}`)));
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 25 * 60_000);
+}
+
+/** What a member tells the proxies: whether it is `online` in the group, or with '' whether it writes. */
+const says = (address: string, what: string) =>
+  fetch(`http://${address}:3380/${what}`, { signal: AbortSignal.timeout(3_000) }).then(
+    ({ ok }) => ok,
+    () => false,
+  );
+
+/** Waits until all three are in the group; the lab's name of the host that writes. */
+export async function wholeGroup({ hosts }: LabFacts): Promise<string> {
+  const all = (what: string) => Promise.all(hosts.map(({ address }) => says(address, what)));
+  let writes: boolean[] = [];
+  await expect(async () => {
+    expect(await all('online')).toEqual([true, true, true]);
+    writes = await all('');
+    expect(writes.filter(Boolean)).toHaveLength(1);
+  }).toPass({ timeout: 8 * 60_000, intervals: [2_000] });
+  return memberHosts[writes.indexOf(true)] ?? '';
+}
+
+/** A client on that host that commits ten rows a second as Rainbond does: with its account, through the Service and the host's proxy. */
+export async function startCommitting(facts: LabFacts, node: string): Promise<Writer> {
+  const get = (what: string) => lab.kubectl(node, `-n slipway-database get ${what}`);
+  const service = await get("service mysql -o 'jsonpath={.spec.clusterIP}'");
+  const password = atob(await get("secret mysql -o 'jsonpath={.data.rainbond}'"));
+  const login = {
+    host: facts.hosts[memberHosts.indexOf(node)]?.address,
+    username: 'root',
+    privateKey: await lab.privateKey(facts),
+  };
+  let ssh: ssh2.Client | undefined;
+  let connection: Promise<Connection> | undefined;
+  const connect = async () => {
+    const own = new ssh2.Client().on('error', () => {});
+    ssh = own;
+    await once(own.connect(login), 'ready');
+    const stream = await promisify(own.forwardOut.bind(own))('127.0.0.1', 0, service, 3306);
+    return (await createConnection({ stream, user: 'rainbond', password, database: 'region' })).on('error', () => {});
+  };
+  const ask = async (sql: string) => {
+    connection ??= connect();
+    const late = sleep(3_000, null, { ref: false });
+    const answer = await Promise.race([connection.then((open) => open.query<RowDataPacket[]>(sql)), late]).catch(
+      () => null,
+    );
+    if (answer) return answer[0];
+    ssh?.destroy();
+    connection = undefined;
+    return null;
+  };
+  const insist = async (sql: string) => {
+    for (let tries = 0; tries < 60; tries++) {
+      const rows = await ask(sql);
+      if (rows) return rows;
+      await sleep(1_000);
+    }
+    throw new Error(`MySQL does not answer on ${node}: ${sql}`);
+  };
+  const table = `written_${Date.now()}`;
+  await insist(`CREATE TABLE IF NOT EXISTS ${table} (id INT PRIMARY KEY)`);
+  return keepWriting(100, {
+    write: async (id) => (await ask(`INSERT INTO ${table} VALUES (${id})`)) !== null,
+    async collect() {
+      const rows = await insist(`SELECT id FROM ${table}`);
+      await insist(`DROP TABLE IF EXISTS ${table}`);
+      ssh?.destroy();
+      return rows.map(({ id }) => id);
+    },
+  });
+}
+
+/** These hosts lose their power at the same time, until `meanwhile` has ended. */
+export async function withoutPower(names: string[], meanwhile: () => Promise<unknown>): Promise<void> {
+  await Promise.all(names.map((name) => lab.run('kill', name)));
+  await meanwhile();
+  for (const name of names) await lab.run('start', name);
+}
