@@ -350,7 +350,8 @@ echo ${quote(`${host.name} is Ready with ${version}`)}`,
 function programsOnly(context: Context, host: Target): Step {
   const { version } = context.plan.kubernetes;
   const { uploads, install } = installation(context, host);
-  const look = `found=$("/proc/$(systemctl show kubelet -p MainPID | cut -d= -f2)/exe" --version 2> /dev/null) || found='not running'`;
+  // The one that runs, whose file may be replaced already. A program with several names goes by the one that it is called by.
+  const look = `found=$(exec -a kubelet "/proc/$(systemctl show kubelet -p MainPID | cut -d= -f2)/exe" --version 2> /dev/null) || found='not running'`;
   return step({
     ...{ action: 'kubelet', host: host.name, phase: 'upgrade-nodes', needs: [], uploads },
     observe: `${look}
