@@ -56,7 +56,7 @@ export function goldenRunbook(name: string): Runbook {
   if (name === 'upgrade-kubernetes' || name === 'upgrade-existing') {
     const accepted = { 'node-4': { alone: ['default/by-hand'], forced: ['web/shop-0'] } };
     const etcd = { oldest: '3.6.11', tag: '3.6.17-0' };
-    const known = { plan, facts, bundle: goldenBundle('upgrade-kubernetes'), now: 'v1.36.3', etcd };
+    const known = { plan, facts, bundle: goldenBundle('upgrade-kubernetes'), now: 'v1.36.3', kubelet: 'v1.36.3', etcd };
     return compileUpgrade({ ...known, runtime: name === 'upgrade-kubernetes', atOnce: 2, accepted });
   }
   if (name === 'upgrade-rainbond') return compileRainbondUpgrade(plan, facts, goldenBundle());

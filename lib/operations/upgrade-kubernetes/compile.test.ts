@@ -11,6 +11,7 @@ const own: Upgrade = {
     facts,
     bundle: goldenBundle('upgrade-kubernetes'),
     now: 'v1.36.3',
+    kubelet: 'v1.36.3',
     runtime: true,
     atOnce: 2,
     accepted: {},
@@ -88,6 +89,7 @@ test('a patch leaves pods where they are, and etcd as kubeadm has it', () => {
     stepsOf({
       plan: { ...plan, kubernetes: { ...plan.kubernetes, version: 'v1.37.3' } },
       now: 'v1.37.1',
+      kubelet: 'v1.37.1',
       etcd: null,
     }).map(({ action }) => action),
   );

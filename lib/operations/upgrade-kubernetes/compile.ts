@@ -30,6 +30,8 @@ export type Upgrade = {
   bundle: BundleIndex;
   /** Version of the oldest API server now. */
   now: string;
+  /** Version of the oldest kubelet now: it is behind when an upgrade is started again. */
+  kubelet: string;
   /** What etcd has to run before the new version; null when it does already. */
   etcd: { oldest: string; tag: string } | null;
   /** Also containerd, runc and the CNI plugins of the bundle. */
@@ -301,7 +303,7 @@ echo 'The control plane of ${host.name} is ${version}'`,
 /** One host's kubelet, and its container runtime. @param runner the control plane that empties the host and opens it again */
 function node(upgrade: Upgrade, context: Context, host: Target, runner: Target): Step[] {
   const { version } = context.plan.kubernetes;
-  const newMinor = isNewMinor(upgrade.now, version);
+  const newMinor = isNewMinor(upgrade.kubelet, version);
   const look = script('node-version', { node: host.name, version });
   const about = (draft: Omit<StepDraft, 'host' | 'phase' | 'needs'>): Step => {
     const made = step({ ...draft, host: runner.name, phase: 'upgrade-nodes', needs: [] });

@@ -86,7 +86,7 @@ const risk = (text: string, values: Said['values'] = {}, below: Said[] = []): Sa
 /** What is lost or stands still for a while: each has to be accepted. */
 export function risksOf({ plan, version, look }: Pick<Upgrading, 'plan' | 'version' | 'look'>): Said[] {
   const { running, drains } = look;
-  const newMinor = isNewMinor(running.oldest, version);
+  const newMinor = isNewMinor(running.kubelet, version);
   const gone = goneWith(version, look);
   const leaving = newMinor ? Object.values(drains) : [];
   const alone = leaving.flatMap((drain) => drain.alone);
@@ -135,7 +135,7 @@ export const bringsRuntime = ({ plan, index, look }: Pick<Upgrading, 'plan' | 'i
 
 function notesOf({ plan, version, look, index }: Upgrading): Said[] {
   const { running, drains, containerd, helm, since, strangers } = look;
-  const newMinor = isNewMinor(running.oldest, version);
+  const newMinor = isNewMinor(running.kubelet, version);
   const leaving = newMinor ? Object.values(drains) : [];
   const waiting = leaving.flatMap(({ held }) => held).filter(({ why }) => why === 'now');
   const pinned = leaving.flatMap(({ volumes }) => volumes).filter(({ claim }) => claim !== '');
@@ -209,7 +209,7 @@ export function suppliesSaid({ plan, index, runbook }: Pick<Upgrading, 'plan' | 
 
 /** What the run does, in its order. */
 function stepsSaid({ plan, version, look, runbook }: Upgrading): Said[] {
-  const newMinor = isNewMinor(look.running.oldest, version);
+  const newMinor = isNewMinor(look.running.kubelet, version);
   const workers = plan.hosts.length - hostsWithRole(plan, 'control-plane').length;
   const etcd = runbook.steps.some(({ action }) => action === 'upgrade-etcd');
   const line = (text: string, values: Said['values'] = {}): Said => ({

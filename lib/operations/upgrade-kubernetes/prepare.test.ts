@@ -121,3 +121,9 @@ test('its images are fetched under the names that its kubeadm asks for', () => {
   expect(names).toContain('hub.corp.example/k8s/kube-apiserver:v1.37.3');
   expect(names.filter((name) => !name.startsWith('hub.corp.example/k8s/'))).toEqual([]);
 });
+
+test('started again when only kubelets are left, it still empties each host before its new minor version', async () => {
+  const running = { oldest: 'v1.37.3', newest: 'v1.37.3', kubelet: 'v1.36.3' };
+  known.reading = { ok: true, settings, look: { ...look, running, etcd: '3.7.0' } };
+  expect((await prepared()).runbook?.steps.map(({ id }) => id)).toContain('upgrade-drain/node-4');
+});

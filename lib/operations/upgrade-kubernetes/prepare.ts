@@ -104,13 +104,13 @@ type Known = {
 };
 
 function upgradeOf({ plan, facts, index, look, etcd }: Known) {
-  const newMinor = isNewMinor(look.running.oldest, plan.kubernetes.version);
+  const newMinor = isNewMinor(look.running.kubelet, plan.kubernetes.version);
   const accepted = Object.entries(look.drains).map(([host, { alone, held }]) => {
     const forced = held.filter(({ why }) => why !== 'now').map(({ pod }) => pod);
     return [host, { alone, forced }] as const;
   });
   return {
-    ...{ plan, facts, bundle: index, now: look.running.oldest, etcd },
+    ...{ plan, facts, bundle: index, now: look.running.oldest, kubelet: look.running.kubelet, etcd },
     runtime: bringsRuntime({ plan, index, look }),
     // Without emptying them nothing has to find another place.
     atOnce: newMinor ? look.atOnce : plan.hosts.length,
