@@ -324,7 +324,9 @@ function removeNode(host: PlanHost, runner: PlanHost): Draft {
     phase: 'remove-host',
     observe: `${look}
 [ -z "$node" ] || exit 1`,
-    act: `kubectl delete node ${quote(host.name)} --ignore-not-found --timeout=60s`,
+    act: `kubectl delete node ${quote(host.name)} --ignore-not-found --timeout=60s
+# Kubernetes would do the same a minute later, and StatefulSets go on only then
+kubectl delete pods --all-namespaces --field-selector ${quote(`spec.nodeName=${host.name}`)} --force --grace-period=0 --wait=false 2> /dev/null || true`,
     verify: `${look}
 [ -z "$node" ] || { echo "$node is still there" >&2; exit 1; }
 ${waitFor}
@@ -336,7 +338,7 @@ cleared() {
 wait_for 240 'Kubernetes to clear the pods of ${host.name}' cleared
 echo '${host.name} is no node of the cluster any more'`,
     deadlineSeconds: { act: 120, verify: 270 },
-    estimateSeconds: 40,
+    estimateSeconds: 5,
   };
 }
 
