@@ -3,6 +3,8 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ArtifactList } from '@/lib/artifacts/artifact-list';
 import { listArtifacts } from '@/lib/artifacts/list-artifacts';
+import { compileJoin } from '@/lib/operations/add-hosts/compile';
+import { kubernetesArtifacts } from '@/lib/operations/upgrade-kubernetes/supplies';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { missingParts } from '@/lib/plan/bundle-versions';
 import { findingsOf } from '@/lib/plan/findings';
@@ -51,7 +53,7 @@ function bundleOf(list: ArtifactList): BundleIndex {
 
 const golden = path.join(import.meta.dirname, 'runbook/golden');
 const cases = readdirSync(golden, { withFileTypes: true }).flatMap((entry) =>
-  entry.isDirectory() && !/^(uninstall|migrate)/.test(entry.name) ? [entry.name] : [],
+  entry.isDirectory() && !/^(uninstall|migrate|add-hosts|adopt|upgrade-existing)/.test(entry.name) ? [entry.name] : [],
 );
 
 describe.each(cases)('%s', (name) => {
@@ -88,4 +90,13 @@ test('workers of another architecture need no control plane’s images of it', (
   expect(bundle.files.filter(({ path }) => !uploaded.has(path)).map(({ path }) => path)).toEqual([
     'manifests/kube-flannel.yml',
   ]);
+});
+
+test('hosts that join a cluster of others get all that is fetched for them, packages too', () => {
+  const { plan, facts } = goldenInput('add-hosts');
+  const bundle = bundleOf(kubernetesArtifacts(plan, facts, null));
+  const { steps } = compileJoin({ planId: '', plan, facts, bundle, names: ['node-2', 'node-4'] });
+  const uploaded = steps.flatMap(({ uploads }) => uploads.map(({ artifact }) => artifact));
+  expect(uploaded).toContain('packages/debian-12/iptables_1.0_amd64.deb');
+  expect(bundle.files.filter(({ path }) => !uploaded.includes(path))).toEqual([]);
 });
