@@ -37,3 +37,16 @@ export function withoutMilestones(steps: Step[]): Step[] {
     needs: [...new Set(step.needs.flatMap((need) => (need.startsWith(mark) ? (reaching.get(need) ?? []) : [need])))],
   }));
 }
+
+/**
+ * Steps of an install for a cluster that is there: what they wait for outside themselves was done when it was made.
+ *
+ * @param first what those wait for that are left with nothing
+ */
+export function outOfInstall(steps: Step[], first: string[] = []): Step[] {
+  const ids = new Set(steps.map(({ id }) => id));
+  return steps.map((step) => {
+    const needs = step.needs.filter((id) => ids.has(id));
+    return { ...step, needs: needs.length > 0 ? needs : first };
+  });
+}

@@ -13,7 +13,7 @@ import { prepareOs } from '@/lib/runbook/kubernetes/prepare-os';
 import { mirrorSecrets } from '@/lib/runbook/kubernetes/registry-mirrors';
 import { taintsAndLabels } from '@/lib/runbook/kubernetes/taints-and-labels';
 import { verifyApi, verifyEtcd, verifyNodes } from '@/lib/runbook/kubernetes/verify';
-import { withoutMilestones } from '@/lib/runbook/milestones';
+import { outOfInstall, withoutMilestones } from '@/lib/runbook/milestones';
 import { ownerParameters } from '@/lib/runbook/owner';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { step, waitFor } from '@/lib/runbook/step';
@@ -55,12 +55,10 @@ export function compileJoin({ planId, plan, facts, bundle, names }: Joining): Ru
     ...hosts.map((host) => verifyApi(context, host)),
     verifyNodes(context),
   ]);
-  // An install's steps wait for others, whose work this cluster's maker did.
-  const ids = new Set(steps.map(({ id }) => id));
-  const joins = steps.map((each) => {
-    const needs = each.needs.filter((id) => ids.has(id));
-    return { ...each, needs: needs.length > 0 ? needs : looks.map(({ id }) => id) };
-  });
+  const joins = outOfInstall(
+    steps,
+    looks.map(({ id }) => id),
+  );
   const runbook = runbookSchema.parse({
     formatVersion: 1,
     kind: 'add-hosts',

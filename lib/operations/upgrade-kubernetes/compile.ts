@@ -14,7 +14,7 @@ import { importImages } from '@/lib/runbook/kubernetes/images';
 import { adminKubeconfig } from '@/lib/runbook/kubernetes/kubeconfig';
 import { hasZstd } from '@/lib/runbook/kubernetes/packages';
 import { nodesParameters, verifyNetwork, verifyNodes } from '@/lib/runbook/kubernetes/verify';
-import { withoutMilestones } from '@/lib/runbook/milestones';
+import { outOfInstall, withoutMilestones } from '@/lib/runbook/milestones';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { podNetwork } from '@/lib/runbook/services';
 import { type StepDraft, scriptHead, step, stepId, waitFor } from '@/lib/runbook/step';
@@ -72,10 +72,7 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
   const host = plan.hosts.find(({ name }) => name === first.name);
   if (!host) throw new Error(`the plan has no ${first.name}`);
 
-  // An install's steps wait for others that were done when the cluster was made.
-  const imports = hosts.flatMap((each) => importImages(context, each));
-  const imported = new Set(imports.map(idOf));
-  const images = imports.map((each) => ({ ...each, needs: each.needs.filter((need) => imported.has(need)) }));
+  const images = outOfInstall(hosts.flatMap((each) => importImages(context, each)));
   const programs = hosts.map((each) => program(context, each));
   const checks = inTurn(controlPlanes, [...images, ...programs].map(idOf), (each) => [check(context, each)]);
   const backup = compileBackup(plan, { host, newest: null }).steps.map((each) => ({ ...each, needs: lastOf(checks) }));
@@ -119,11 +116,7 @@ const lastOf = (steps: Step[]): string[] => steps.slice(-1).map(idOf);
 function networkOf(context: Context, needs: string[]): { steps: Step[]; namespaces: string[] } {
   if (onExistingCluster(context.plan)) return { steps: [{ ...verifyNodes(context), needs }], namespaces: [] };
   const { steps, namespaces, probeImage } = podNetwork(context);
-  const ownIds = new Set(steps.map(idOf));
-  const network = steps.map((each) => {
-    const own = each.needs.filter((id) => ownIds.has(id));
-    return { ...each, needs: own.length > 0 ? own : needs };
-  });
+  const network = outOfInstall(steps, needs);
   const pods = { ...verifyNodes(context), needs: network.map(idOf) };
   // Proved for these nodes before, but not for what they run now.
   const proof = { ...verifyNetwork(context, probeImage), needs: [pods.id], observe: `${scriptHead}exit 1\n` };
