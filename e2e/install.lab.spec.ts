@@ -7,14 +7,13 @@ import { breakOff } from './break-off';
 import { type RunningConsole, startConsole } from './console';
 import {
   acceptAnew,
+  addHost,
   artifacts,
   checkHosts,
   createOwner,
-  factsRead,
   install,
   onlinePlanForLab,
   pageErrors,
-  pasteHosts,
   planAddress,
   reload,
   review,
@@ -300,14 +299,7 @@ test('a worker joins the finished cluster in a later run, and what was done befo
   test.setTimeout(6 * 60_000);
   await lab.run('up', 'node4');
   const [added] = (await lab.facts(4)).hosts.slice(-1);
-  await page.goto(planAddress(page));
-  await page.getByRole('button', { name: 'Add hosts' }).click();
-  await pasteHosts(page, `node4 ${added?.address}`);
-  await page.getByRole('group', { name: 'Roles of node4' }).getByRole('button', { name: 'worker' }).click();
-  await checkHosts(page);
-  await page.getByRole('button', { name: 'Accept node4' }).click({ timeout: 30_000 });
-  await factsRead(page, 'node4');
-  await saved(page);
+  await addHost(page, 'node4', added?.address ?? '', ['worker']);
   const before = await lab.ssh('node1', 'stat -c %Y /etc/kubernetes/pki/ca.crt');
   await review(page);
   await install(page);

@@ -18,9 +18,9 @@ export const answerMeasure = (page: Page, answer: SourceMeasure = { questions: 0
       String(asked[0]).endsWith('/measure-sources') ? Response.json(json) : real(...asked);
   }, answer);
 
-/** What is typed or pressed before a page's scripts are at work is lost. */
+/** Keys that are pressed before a page's scripts are at work are lost. Clicks wait by themselves. */
 export async function scriptsAtWork(page: Page): Promise<void> {
-  await page.waitForFunction(() => Object.keys(document.body).some((key) => key.startsWith('__reactFiber$')));
+  await page.locator('html[data-ready]').waitFor({ state: 'attached' });
 }
 
 /** As a reload, until the page works again. */
@@ -37,6 +37,7 @@ export async function createOwner(page: Page, link: string): Promise<void> {
   await page.getByLabel('Password').fill(owner.password);
   await page.getByRole('button', { name: 'Create account' }).click();
   await page.waitForURL(/\/plans$/);
+  await scriptsAtWork(page);
 }
 
 export async function signIn(page: Page, url: string, who = owner as Pick<typeof owner, 'email' | 'password'>) {
@@ -46,6 +47,7 @@ export async function signIn(page: Page, url: string, who = owner as Pick<typeof
   await page.getByLabel('Password').fill(who.password);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.waitForURL(/\/plans$/);
+  await scriptsAtWork(page);
 }
 
 /** From the empty page of plans to the editor of an empty plan. */
@@ -64,15 +66,11 @@ export async function newEmptyPlan(page: Page, name: string): Promise<void> {
 export async function importPlan(page: Page, url: string, yaml: string): Promise<void> {
   await page.goto(`${url}/plans`);
   const dialog = page.getByRole('dialog', { name: /^Import/ });
-  // A page that is still coming alive drops the press.
-  await expect(async () => {
-    await page
-      .getByRole('button', { name: /^Slipway plan/ })
-      .or(page.getByRole('button', { name: 'Import', exact: true }))
-      .first()
-      .click();
-    await expect(dialog).toBeVisible({ timeout: 3_000 });
-  }).toPass();
+  await page
+    .getByRole('button', { name: /^Slipway plan/ })
+    .or(page.getByRole('button', { name: 'Import', exact: true }))
+    .first()
+    .click();
   await dialog.getByRole('textbox').first().fill(yaml);
   await dialog.getByRole('button', { name: 'Import plan' }).click();
   await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
@@ -136,6 +134,22 @@ async function acceptHostKeys(page: Page, facts: LabFacts): Promise<void> {
 export async function factsRead(page: Page, host: string): Promise<void> {
   const row = page.getByRole('listitem', { name: host, exact: true });
   await expect(row.getByText(/vCPU/)).toBeVisible({ timeout: 30_000 });
+}
+
+/** One more host in the open plan, with its key accepted. */
+export async function addHost(page: Page, name: string, address: string, roles: string[]): Promise<void> {
+  await page.goto(planAddress(page));
+  await page.getByRole('button', { name: 'Add hosts' }).click();
+  await pasteHosts(page, `${name} ${address}`);
+  for (const role of roles)
+    await page
+      .getByRole('group', { name: `Roles of ${name}` })
+      .getByRole('button', { name: role })
+      .click();
+  await checkHosts(page);
+  await page.getByRole('button', { name: `Accept ${name}` }).click({ timeout: 30_000 });
+  await factsRead(page, name);
+  await saved(page);
 }
 
 /** A host of the open plan that was installed anew: its old key is forgotten in the settings, its new one accepted. */
@@ -247,7 +261,7 @@ export async function overridesAndArtifacts(page: Page, facts: LabFacts): Promis
 /** On the step Kubernetes. */
 export async function fillOverrides(page: Page, { overrides }: LabFacts): Promise<void> {
   await field(page, 'kubernetes.overrides.kubeadm').fill(overrides.kubeadm);
-  if (overrides.containerd !== '') await field(page, 'kubernetes.overrides.containerd').fill(overrides.containerd);
+  await field(page, 'kubernetes.overrides.containerd').fill(overrides.containerd);
 }
 
 /** From any step of the editor: the lab's bundle, whose checksums are right. Ends when it is saved. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { type BrowserContext, expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, owner, pageErrors, reload, saved, signIn } from './journey';
+import { createOwner, owner, pageErrors, reload, saved, scriptsAtWork, signIn } from './journey';
 import { tabTo } from './keyboard';
 
 /** Every page in both languages, both colour schemes and two widths; the keyboard; and what a reload or a kill keeps. */
@@ -102,10 +102,27 @@ for (const { language, scheme } of looks) {
   });
 }
 
+test('a button whose scripts are still on their way takes no press that it would lose', async () => {
+  const slow = await context.newPage();
+  await wear(slow, 'en', 'light');
+  const { promise: arrived, resolve: arrive } = Promise.withResolvers<void>();
+  await slow.route('**/_next/static/**/*.js', (route) => arrived.then(() => route.continue()));
+  await slow.goto(`${running.url}/plans`, { waitUntil: 'commit' });
+  const button = slow.getByRole('button', { name: 'start with an empty plan' });
+  await expect(button).toBeVisible();
+  const pressed = button.click();
+  await slow.waitForTimeout(1_000);
+  arrive();
+  await pressed;
+  await expect(slow.getByRole('dialog', { name: 'New plan' })).toBeVisible();
+  await slow.close();
+});
+
 test('a plan is made with the keyboard alone', async () => {
   await wear(page, 'en', 'light');
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(`${running.url}/plans`);
+  await scriptsAtWork(page);
   await page.getByRole('button', { name: 'start with an empty plan' }).focus();
   await page.keyboard.press('Enter');
   // The dialog takes the focus to its first field by itself.

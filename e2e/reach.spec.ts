@@ -113,10 +113,7 @@ test('keys come from a known_hosts file: shown first, then those of the plans’
     ]).toString('base64');
   await page.goto(`${running.url}/settings`);
   const dialog = page.getByRole('dialog', { name: 'Import a known_hosts file' });
-  await expect(async () => {
-    await page.getByRole('button', { name: 'Import known_hosts' }).click();
-    await expect(dialog).toBeVisible({ timeout: 3_000 });
-  }).toPass();
+  await page.getByRole('button', { name: 'Import known_hosts' }).click();
   await dialog
     .getByRole('textbox')
     .fill(

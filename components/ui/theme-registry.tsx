@@ -2,7 +2,7 @@
 import CssBaseline from '@mui/material/CssBaseline';
 import MuiGlobalStyles from '@mui/material/GlobalStyles';
 import { ThemeProvider } from '@mui/material/styles';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { EmotionRegistry } from '@/components/ui/emotion-registry';
 import { theme } from '@/components/ui/theme';
 import { cssVariables, darkTokens, lightTokens, monoFamily, sansFamily } from '@/components/ui/tokens';
@@ -33,6 +33,11 @@ const styles = {
     overflow: 'hidden',
     WebkitFontSmoothing: 'antialiased',
   },
+  // The server draws controls long before a slow line has brought their scripts: until then a press would do nothing, without a sign.
+  ':root:not([data-ready])': {
+    cursor: 'progress',
+    '& :is(button, [role="button"], [role="combobox"], [type="checkbox"], [type="radio"])': { pointerEvents: 'none' },
+  },
   a: { color: 'var(--acc)', textDecoration: 'none' },
   ':focus-visible': { outline: '2px solid var(--acc)', outlineOffset: 2 },
   'code, kbd, samp, pre': { fontFamily: 'var(--mono)', fontFeatureSettings: '"zero","calt" 0' },
@@ -60,5 +65,6 @@ const styles = {
 } as const;
 
 function GlobalStyles() {
+  useEffect(() => document.documentElement.setAttribute('data-ready', ''), []);
   return <MuiGlobalStyles styles={styles} />;
 }
