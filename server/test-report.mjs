@@ -47,7 +47,7 @@ function cause(text) {
     .trim()
     .split('\n');
   const received = rest
-    .filter((line) => /^\s*(\+ (?!Received)|(?:Received(?: \w+)?|Locator): )/.test(line))
+    .filter((line) => /^\s*(\+ (?!Received)|(?:Received(?: \w+)?|Locator): |- waiting for )/.test(line))
     .map((line) => line.trim());
   return [first || 'without a word', ...received].join(' ').slice(0, 600);
 }

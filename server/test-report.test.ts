@@ -49,6 +49,17 @@ it('tells which element was not there', () => {
   );
 });
 
+it('tells which element an action waited for', () => {
+  const message =
+    "TimeoutError: locator.fill: Timeout 30000ms exceeded.\nCall log:\n  - waiting for getByLabel('Name')";
+  const tests = [{ status: 'unexpected', results: [{ error: { message } }] }];
+  const report = {
+    stats: { expected: 0, flaky: 0, unexpected: 1, skipped: 0 },
+    suites: [{ specs: [{ file: 'a.spec.ts', line: 3, title: 'is filled', tests }] }],
+  };
+  expect(summary(report).stderr).toContain("exceeded. - waiting for getByLabel('Name')\n");
+});
+
 it('counts a suite that ended without a test as failed', () => {
   const report = { stats: { expected: 0, flaky: 0, unexpected: 0, skipped: 0 }, suites: [] };
   expect(summary(report, 0)).toMatchObject({ status: 1, stdout: 'e2e 0 1 0\n' });
