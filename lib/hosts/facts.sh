@@ -39,6 +39,7 @@ echo "@@tools"
 for tool in $tools; do printf '%s ' "$tool"; type -P "$tool" || echo; done
 echo "@@units"; print_unit_states
 echo "@@listening"; see_listening; printf '%s\n' "${listening-}"
+echo "@@in-pods"; grep -lsE '/kubepods(\.slice)?/' /proc/[0-9]*/cgroup
 echo "@@leftovers"
 for path in $leftovers; do [ -e "$path" ] && printf '%s\n' "$path"; done
 echo "@@end"

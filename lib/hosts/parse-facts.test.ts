@@ -34,6 +34,15 @@ const common: Sections = {
   leftovers: '',
 };
 
+test('a process that listens is known to run in a pod by its cgroup', () => {
+  const socket = (port: number, pid: number) => `tcp LISTEN 0 128 *:${port} *:* users:(("mysqld",pid=${pid},fd=3))`;
+  const listening = `${socket(3306, 7)}\n${socket(3307, 70)}`;
+  expect(parseFacts(output({ ...common, listening, 'in-pods': '/proc/7/cgroup' })).listening).toEqual([
+    { port: 3306, protocol: 'tcp', process: 'mysqld', inPod: true },
+    { port: 3307, protocol: 'tcp', process: 'mysqld' },
+  ]);
+});
+
 describe('five distributions', () => {
   test('Debian 12, bare', () => {
     const facts = parseFacts(

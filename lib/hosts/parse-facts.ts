@@ -86,14 +86,17 @@ function defaultRouteOf(lines: string[]): HostFacts['defaultRoute'] {
   return device ? { interface: device, via } : null;
 }
 
-function listeningOf(lines: string[]): HostFacts['listening'] {
+/** @param inPods `/proc/PID/cgroup` of each process that runs in a pod */
+function listeningOf(lines: string[], inPods: Set<string>): HostFacts['listening'] {
   const found = new Map<string, HostFacts['listening'][number]>();
   for (const line of lines) {
-    const match = /^(tcp|udp)\s+\S+\s+\d+\s+\d+\s+\S*:(\d+)\s+\S+(?:\s+users:\(\("([^"]*)")?/.exec(line);
+    const match = /^(tcp|udp)\s+\S+\s+\d+\s+\d+\s+\S*:(\d+)\s+\S+(?:\s+users:\(\("([^"]*)"(?:,pid=(\d+))?)?/.exec(line);
     if (!match) continue;
     const protocol = match[1] === 'udp' ? 'udp' : 'tcp';
     const port = Number(match[2]);
-    found.set(`${protocol}/${port}/${match[3] ?? ''}`, { port, protocol, process: match[3] ?? '' });
+    const process = match[3] ?? '';
+    const inPod = inPods.has(`/proc/${match[4]}/cgroup`);
+    found.set(`${protocol}/${port}/${process}`, { port, protocol, process, ...(inPod && { inPod }) });
   }
   return [...found.values()];
 }
@@ -149,7 +152,7 @@ export function parseFacts(output: string): ParsedFacts {
       }),
     ),
     running: runningOf(section('units')),
-    listening: listeningOf(section('listening')),
+    listening: listeningOf(section('listening'), new Set(section('in-pods'))),
     leftovers: section('leftovers'),
   };
 }

@@ -45,7 +45,14 @@ export const hostFactsSchema = z.object({
   tools: z.record(z.string(), z.string()),
   /** What already runs or is left over: active units and leftovers that a check or a runbook cares about. */
   running: z.array(z.object({ unit: z.string(), state: z.string() })),
-  listening: z.array(z.object({ port: z.number(), protocol: z.enum(['tcp', 'udp']), process: z.string() })),
+  listening: z.array(
+    z.object({
+      port: z.number(),
+      protocol: z.enum(['tcp', 'udp']),
+      process: z.string(),
+      inPod: z.boolean().optional(),
+    }),
+  ),
   leftovers: z.array(z.string()),
   /**
    * Packages of an install that the host has, or can have from its own repositories, as the newest preflight of an online install found.

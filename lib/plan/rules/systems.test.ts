@@ -339,6 +339,21 @@ describe('plan.host.port', () => {
   testRule(planHostPort, {
     accepted: [
       { title: 'the cluster’s own API server', facts: listening(6443, 'kube-apiserver') },
+      {
+        title: 'the plan’s own MySQL, once it is installed',
+        plan: (plan) => {
+          plan.database = { kind: 'mysql-group', port: 3306 };
+          for (const host of plan.hosts) host.roles.push('mysql');
+        },
+        facts: () => ({
+          'node-1': sampleFacts('10.0.0.11', (facts) => {
+            facts.listening = [
+              { port: 3306, protocol: 'tcp', process: 'mysqld', inPod: true },
+              { port: 3380, protocol: 'tcp', process: 'perl', inPod: true },
+            ];
+          }),
+        }),
+      },
       { title: 'the kernel’s VXLAN socket', facts: listening(8472, '', 'udp') },
       { title: 'a port that no role wants', facts: listening(22, 'sshd') },
       { title: 'the same number over the other protocol', facts: listening(6443, 'quic', 'udp') },

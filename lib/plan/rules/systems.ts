@@ -83,6 +83,8 @@ export const planHostPort = hostRule('plan.host.port', ({ listening }, host, { p
     const holder = listening.find(
       (each) => each.port === port && each.protocol === protocol && each.process !== '' && !own.test(each.process),
     );
+    // Services of the plan are pods with usual names, such as mysqld. Preflight tells whose cluster it is; gateways share theirs with other ingresses.
+    if (holder?.inPod && use !== 'gateway') return [];
     return holder ? [{ severity: 'block', values: { port, protocol, found: holder.process, use } }] : [];
   }),
 );
