@@ -4,8 +4,8 @@ import type { StepContext } from './step-context';
 import { StepFailure } from './step-failure';
 import { writeOutput } from './write-output';
 
-/** How long reading one output may take, milliseconds: it reads a file or asks a local program. */
-const deadlineMs = 30_000;
+/** How long reading one output may take, milliseconds. Some ask the API several times, on a host that may be short of processor time. */
+const deadlineMs = 120_000;
 /** An admin kubeconfig has 6 KiB; what is far beyond isn't a value. */
 const largestOutput = 256 * 1024;
 

@@ -37,6 +37,7 @@ export async function readRunView(pool: Pool, runId: string): Promise<RunView | 
     hosts: runbook.hosts,
     phases: runbook.phases,
     steps: stepViews(runbook, attempts),
+    ...(!runbook.watch && { unwatched: true as const }),
     hasKubeconfig: values.rows.some(({ key }) => key === kubeconfig),
   };
 }

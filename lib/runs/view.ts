@@ -90,6 +90,8 @@ export type RunView = {
     /** null while nothing of Rainbond is there, and for runs that are not about it. */
     rainbond: RainbondState | null;
   } | null;
+  /** The run never asks the cluster's API: that `cluster` is null says nothing of it. */
+  unwatched?: true;
   /** The admin kubeconfig can be downloaded. */
   hasKubeconfig: boolean;
 };
