@@ -23,7 +23,8 @@ export const toUpstream = { NO_PROXY: `127.0.0.1,localhost,${addresses}` };
 export async function labUpstream({ bundle }: Pick<LabFacts, 'bundle'>): Promise<LabUpstream> {
   const folder = process.env.LAB_DIR ?? '.lab';
   const cache = process.env.LAB_CACHE ?? path.join(folder, 'cache');
-  const derived = path.join(folder, 'upstream');
+  // Labs share it: to unpack and compress the images takes a minute and a half.
+  const derived = path.join(cache, 'upstream');
   await mkdir(derived, { recursive: true });
   const packages = [path.join(bundle, 'packages/debian-12'), path.join(cache, 'debs')];
   const upstream = await startUpstream({ bundle, derived, packages, addresses });

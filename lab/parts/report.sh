@@ -25,7 +25,8 @@ override_kubeadm() {
 override_containerd() {
   local bounding
   bounding=$(awk '/^CapBnd/{print $2}' /proc/self/status)
-  if [ $((16#$bounding >> 24 & 1)) = 0 ]; then cat "$here/overrides/containerd.toml"; fi   # 24: CAP_SYS_RESOURCE
+  # 24: CAP_SYS_RESOURCE
+  if [ $((16#$bounding >> 24 & 1)) = 0 ]; then cat "$here/overrides/containerd.toml"; else grep -v oom_score_adj "$here/overrides/containerd.toml"; fi
 }
 
 host_facts() {
