@@ -131,7 +131,6 @@ export function ReviewPage(props: ReviewPageProps) {
       <div className="columns">
         <div className="facts">
           <h1 style={{ fontSize: 20, lineHeight: '28px', fontWeight: 600, margin: 0 }}>{text('heading')}</h1>
-          {props.children}
           {!operation.chosenBefore && Object.keys(form).length > 0 && (
             <OperationForm
               {...{ operation, wrong: props.wrong, choices: props.choices }}
@@ -144,6 +143,7 @@ export function ReviewPage(props: ReviewPageProps) {
             />
           )}
           <SectionList operation={operation.name} sections={props.sections} />
+          {props.children}
           {book && <Times book={book} />}
         </div>
         {book ? (

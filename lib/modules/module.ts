@@ -34,10 +34,15 @@ export type Chosen<S extends Section, K extends Plan[S]['kind'] = Plan[S]['kind'
 /** A list as it is looked at with a kind that only the plan knows: not every module has every file. */
 export type Listed<T> = Partial<Record<string, T>>;
 
+/** A member is a pod with the label `app`, Ready while it is in the group, on each node that has `nodeLabel`. */
+export type ServiceGroup = { name: string; namespace: string; app: string; nodeLabel: string };
+
 /** Methods, so that a list can hold what is made for one choice only. */
 type Common<C> = {
   /** Roles of the hosts that it runs on, its first server's first, and on how many hosts each is at the beginning. */
   roles?: readonly { role: ServiceRole; hosts: number }[];
+  /** Its hosts are a group, of which a majority goes on: one of them can be removed from the cluster. */
+  group?: ServiceGroup;
   /** Other people run it: what the availability model calls it, and where it is. */
   outside?(chosen: C): { id: HolderId; address: string }[];
   /** Its node in the diagram; without it, it has none. */

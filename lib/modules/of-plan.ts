@@ -52,6 +52,14 @@ const withRoles = sections.flatMap((section) =>
 export const moduleOfRole = (role: Role | ServiceRole): ModuleWithRoles | undefined =>
   withRoles.find(({ roles }) => roles.some((each) => each.role === role));
 
+/** Groups of the plan's services of which a host is a member: with all members, and how many a whole one has. */
+export const groupsOf = (plan: Plan, host: PlanHost) =>
+  sections.flatMap((section) => {
+    const { group, roles: [first] = [] } = traitsOf(section, plan[section].kind);
+    if (!group || !first || !host.roles.includes(first.role)) return [];
+    return [{ ...group, role: first.role, whole: first.hosts, members: serversOf(plan, section) }];
+  });
+
 /** Whether a role belongs to a service that can't be installed. */
 export function isStoredOnly(role: Role | ServiceRole): boolean {
   const service = moduleOfRole(role);

@@ -263,15 +263,16 @@ it('a database that there is no credential for is not known', () => {
 });
 
 it.each([
-  ['up component', 3],
-  ['degraded component', 2],
-  ['down component', 1],
-])('a group of MySQL is %s with %i of its members', (state, ready) => {
+  ['up component', 3, 3],
+  ['degraded component', 2, 3],
+  ['degraded component', 2, 2],
+  ['down component', 1, 3],
+])('a group of MySQL is %s with %i of %i members', (state, ready, pods) => {
   const group = samplePlan((plan) => {
     withRainbond(plan);
     plan.database = { kind: 'mysql-group', port: 3306 };
   });
-  expect(of('database', { objects: answered(objects({ mysql: { ready, of: 3 } }), at) }, group)).toBe(state);
+  expect(of('database', { objects: answered(objects({ mysql: { ready, of: pods } }), at) }, group)).toBe(state);
 });
 
 it.each([

@@ -1,5 +1,7 @@
+import { installedOf } from '@/lib/cluster/installed';
 import { acceptedRisks } from '@/lib/plan/accepting';
 import { blocking } from '@/lib/plan/findings';
+import { gatewayPause } from '../gateway-pause';
 import type { Prepared } from '../prepared';
 import { loadReview, type Review } from './load-review';
 
@@ -15,7 +17,12 @@ export function installOf({ stored, findings, runbook, refused, beyond }: Review
     const { id, hosts, values } = finding;
     return { id, hosts, values, reason, by, at };
   });
-  const known = { plan, revision, form: {}, runbook, acceptedRisks: risks };
+  const sections = async () => {
+    const before = (await installedOf(stored.id))?.plan;
+    const lines = before ? gatewayPause(before, plan) : [];
+    return lines.length > 0 ? [{ title: { text: 'review.meanwhile' }, lines }] : [];
+  };
+  const known = { plan, revision, form: {}, runbook, acceptedRisks: risks, sections };
   if (beyond) return { ...known, refused: { code: 'not-compiled' }, why: beyond };
   if (count === 0) return { ...known, refused: runbook ? null : { code: 'not-compiled' }, why: refused };
   const why = fixed > 0 ? { code: 'blocked', values: { count: fixed } } : { code: 'risks', values: { count } };

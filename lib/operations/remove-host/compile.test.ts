@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Plan } from '@/lib/plan/schema';
+import { runWith } from '@/lib/runbook/kubernetes/testing-host';
 import { goldenInput } from '@/lib/runbook/testing';
 import { compileRemoval, type Removal } from './compile';
 
@@ -19,6 +20,34 @@ test('a worker leaves without a step for etcd or an address that it never held',
     ...[1, 2, 3, 4, 5].map((number) => `remove-names/node-${number}`),
     'remove-verify/node-1',
   ]);
+});
+
+describe('a member of MySQL’s group', () => {
+  const leaving = (gone: boolean) =>
+    removal('rainbond-three-hosts', 'node-3', { gone }).steps.find(({ action }) => action === 'remove-from-group');
+  /** @param members what the cluster says of them until the label is taken off */
+  const act = (members: string) =>
+    runWith(
+      {
+        sleep: 'true',
+        kubectl: `case $1 in label) echo "$*"; touch "$0.left" ;; *) [ -e "$0.left" ] || echo ' ${members} ' ;; esac`,
+      },
+      leaving(false)?.act.replaceAll('wait_for 120', 'wait_for 1') ?? '',
+    );
+
+  test('stops in order, unless it is lost', () => {
+    const { exitCode, said } = act('node-1=True node-2=True node-3=True');
+    expect(exitCode).toBe(0);
+    expect(said).toContain('label node node-3 slipway.io/mysql-');
+    expect(leaving(true)).toBeUndefined();
+  });
+
+  test('stays when another one has left the group since the review', () => {
+    const { exitCode, said } = act('node-1=True node-2=False node-3=True');
+    expect(exitCode).toBe(1);
+    expect(said).toContain('MySQL on node-2 is not in its group');
+    expect(said).not.toContain('label');
+  });
 });
 
 test('nothing runs on a host that is gone, nor on another that does not answer', () => {

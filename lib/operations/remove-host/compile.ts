@@ -2,7 +2,7 @@ import { etcdFolder } from '@/lib/modules/distribution/kubeadm/etcd-folder';
 import { instancesOf, keepalived } from '@/lib/modules/entry/keepalived/host';
 import { vipsOf } from '@/lib/modules/entry/of-plan';
 import type { EntryContext } from '@/lib/modules/module';
-import { distributionOf } from '@/lib/modules/of-plan';
+import { distributionOf, groupsOf } from '@/lib/modules/of-plan';
 import type { FactsByHost } from '@/lib/plan/facts';
 import { firstControlPlane } from '@/lib/plan/helm-host';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
@@ -17,6 +17,7 @@ import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import { compileBackup } from '../back-up-etcd/compile';
 import type { Foreign } from './foreign';
+import { leaveGroup } from './leave-group';
 import { tellRainbond } from './tell-rainbond';
 
 /** How long disruption budgets may hold the host's pods back, seconds. */
@@ -72,6 +73,7 @@ export function compileRemoval(removal: Removal): Runbook {
   if (controlPlane && !gone && foreign?.endpoint) then(freeOf(host, foreign.endpoint));
   then(cordon(removal));
   if (!gone) then(drain(removal));
+  for (const group of gone ? [] : groupsOf(plan, host)) then(leaveGroup(group, host, runner));
   const held = before.of(host.name);
   if (!gone && held.length > 0) then(releaseAddresses(host, held));
   if (controlPlane) then(removeMember(host, runner));

@@ -10,7 +10,16 @@ const names = plan.hosts.map(({ name }) => name);
 const well = Object.fromEntries(names.map((name) => [name, true]));
 const empty = { cpu: 0, memory: 0 };
 const look = (change: Partial<Look> = {}): Look => ({
-  ...{ nodes: well, etcd: well, alone: [], held: [], local: [], volumes: [], room: { asked: empty, free: empty } },
+  ...{
+    nodes: well,
+    etcd: well,
+    members: {},
+    alone: [],
+    held: [],
+    local: [],
+    volumes: [],
+    room: { asked: empty, free: empty },
+  },
   ...change,
 });
 
@@ -94,6 +103,37 @@ describe('the cluster', () => {
     expect(codes(true, [first], '')).toEqual(['still-there']);
     expect(codes(true, [], 'timeout')).toEqual(['still-there']);
     expect(codes(false, [first], 'timeout')).toContain('unreachable');
+  });
+});
+
+describe('a member of MySQL’s group', () => {
+  const withGroup = (members: number) =>
+    samplePlan((changed) => {
+      changed.database = { kind: 'mysql-group', port: 3306 };
+      for (const each of changed.hosts.slice(0, members)) each.roles.push('mysql');
+    });
+  const whole = withGroup(3);
+  const [member = host] = whole.hosts;
+  const [first = '', second = '', third = ''] = names;
+  const against = (ready: string[]) =>
+    refusedNow(whole, member, false, look({ members: { 'slipway-database/mysql': ready } }), '');
+
+  it('leaves a group of three, and none of two', () => {
+    expect(refusedByPlan(whole, first)).toBeNull();
+    expect(refusedByPlan(withGroup(2), first)).toMatchObject({ code: 'group-short', values: { found: 2, needed: 3 } });
+  });
+
+  it('stays while the group needs it for its majority', () => {
+    expect(against(names)).toEqual([]);
+    expect(against([first, second])).toMatchObject([{ code: 'group-ill', values: { hosts: third } }]);
+    expect(against([second])).toEqual([]);
+  });
+
+  it('is a risk to remove, unless it is lost already', () => {
+    const risks = (gone: boolean) => risksOf(whole, member, gone, look()).map(({ text }) => text);
+    expect(risks(false)).toContain('risk.group');
+    expect(risks(true)).toEqual([]);
+    expect(notesOf(whole, member, true, look(), [])).toMatchObject([{ text: 'note.group' }]);
   });
 });
 

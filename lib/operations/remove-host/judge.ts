@@ -1,5 +1,5 @@
 import { isOutside, vipsOf } from '@/lib/modules/entry/of-plan';
-import { distributionOf } from '@/lib/modules/of-plan';
+import { distributionOf, groupsOf } from '@/lib/modules/of-plan';
 import { etcdLayout } from '@/lib/plan/etcd-layout';
 import { type Plan, type PlanHost, serviceRoles } from '@/lib/plan/schema';
 import { isReachedBySsh } from '@/lib/plan/ssh-hosts';
@@ -20,6 +20,8 @@ export const refusalCodes = [
   'last-control-plane',
   'console-here',
   'services',
+  'group-short',
+  'group-ill',
   'last-gateway',
   'last-build',
   'is-entry',
@@ -57,8 +59,11 @@ export function refusedByPlan(plan: Plan, name: string): Refusal | null {
     host.roles.includes(role) && !after.hosts.some(({ roles }) => roles.includes(role));
   if (lastOf('control-plane')) return refuse('last-control-plane');
   if (plan.slipway.host === name) return refuse('console-here');
-  const services = serviceRoles.filter((role) => host.roles.includes(role));
-  if (services.length > 0) return refuse('services');
+  const groups = groupsOf(plan, host);
+  const alone = serviceRoles.filter((role) => host.roles.includes(role) && !groups.some((each) => each.role === role));
+  if (alone.length > 0) return refuse('services');
+  const short = groups.find(({ members, whole }) => members.length < whole);
+  if (short) return refuse('group-short', { service: short.name, found: short.members.length, needed: short.whole });
   if (plan.rainbond.kind !== 'none') {
     if (lastOf('gateway')) return refuse('last-gateway');
     if (lastOf('build')) return refuse('last-build');
@@ -93,6 +98,13 @@ export function refusedNow(plan: Plan, host: PlanHost, gone: boolean, look: Look
     if (host.name in look.etcd && now < majorityOf(members))
       refusals.push(refuse('no-quorum', { healthy: now, others: members, needed: majorityOf(members) }));
     else if (healthy < needed) refusals.push(refuse('majority', { healthy, others: others.length, needed }));
+  }
+  for (const { name: service, namespace, app, members } of groupsOf(plan, host)) {
+    const ready = look.members[`${namespace}/${app}`] ?? [];
+    const ill = members.flatMap(({ name }) => (ready.includes(name) ? [] : [name]));
+    // One that is out of the group already takes nothing from it, and its successor may be what the others wait for.
+    if (!gone && ready.includes(host.name) && ill.length > 0)
+      refusals.push(refuse('group-ill', { service, hosts: ill.join(', ') }));
   }
   return refusals;
 }
@@ -146,6 +158,7 @@ export function risksOf(plan: Plan, host: PlanHost, gone: boolean, look: Look): 
         ]
       : []),
     ...(loses ? [risk('spare', { count: planes - 1 })] : []),
+    ...(gone ? [] : groupsOf(plan, host).map(({ name }) => risk('group', { service: name }))),
   ];
 }
 
@@ -175,6 +188,7 @@ export function notesOf(plan: Plan, host: PlanHost, gone: boolean, look: Look, a
           },
         ]
       : []),
+    ...groupsOf(plan, host).map(({ name }) => ({ text: 'note.group', values: { service: name } })),
     ...(away.length > 0 ? [{ text: 'note.away', values: { hosts: away, count: away.length } }] : []),
     ...(balanced.length > 0 ? [{ text: 'note.balancer', values: { host: host.name } }] : []),
     ...(distributionOf(plan).made ? [] : [{ text: 'note.foreign', values: { host: host.name } }]),
@@ -193,6 +207,10 @@ export function stepsSaid(plan: Plan, host: PlanHost, gone: boolean): Said[] {
   return [
     ...(controlPlane ? [line('snapshot')] : []),
     ...(gone ? [] : [line('drain')]),
+    ...(gone ? [] : groupsOf(plan, host)).map(({ name }) => ({
+      text: 'does.group',
+      values: { host: host.name, service: name },
+    })),
     ...(gone || !virtual ? [] : [line('addresses')]),
     ...(controlPlane ? [line('member')] : []),
     ...(gone ? [] : [line('clean')]),

@@ -26,6 +26,8 @@ export type Look = {
   nodes: Record<string, boolean>;
   /** Nodes whose etcd is Ready, of those that have one. */
   etcd: Record<string, boolean>;
+  /** Nodes with a Ready pod of a DaemonSet, by `namespace/app`. */
+  members: Record<string, string[]>;
   /** Pods that no controller makes again. */
   alone: string[];
   held: Held[];
@@ -81,6 +83,7 @@ export async function lookAt(api: Pick<ApiClient, 'get' | 'list'>, host: string)
   return {
     nodes: Object.fromEntries(nodes.map((node) => [node.metadata?.name ?? '', nodeReady(node) === 'ready'])),
     etcd: Object.fromEntries(etcd.map((pod) => [pod.spec?.nodeName ?? '', podReady(pod)])),
+    members: membersOf(running),
     alone: leaving
       .filter((pod) => makerOf(pod) === '')
       .map(nameOf)
@@ -99,6 +102,15 @@ export async function lookAt(api: Pick<ApiClient, 'get' | 'list'>, host: string)
       ),
     },
   };
+}
+
+function membersOf(pods: V1Pod[]): Look['members'] {
+  const members: Look['members'] = {};
+  for (const { metadata, spec } of pods.filter((pod) => makerOf(pod) === 'DaemonSet' && podReady(pod))) {
+    const key = `${metadata?.namespace}/${metadata?.labels?.app}`;
+    members[key] = [...(members[key] ?? []), spec?.nodeName ?? ''];
+  }
+  return members;
 }
 
 function heldBy(pod: V1Pod, budgets: V1PodDisruptionBudget[]): Held[] {

@@ -22,6 +22,41 @@ const run = (script: string) =>
     env: { ...process.env, PATH: `${folder}:${process.env.PATH}` },
   });
 
+describe('Rainbond', () => {
+  const parameters = { namespace: 'rbd-system', node: 'node-3', member: '10.0.0.13:2379', gateways: 2, kept: 'a/kept' };
+  const call = (name: string, kubectl: string) => {
+    program('kubectl', kubectl);
+    return run(`${scriptFile('lib/operations/remove-host/rainbond.sh', parameters)}\n${name}`);
+  };
+
+  test.each([
+    ['node-2 node-30', 0],
+    ['node-2 node-3', 1],
+    ['node-2 10.0.0.13:2379', 1],
+  ])('with %s in its settings has forgotten node-3: %i', (settings, status) => {
+    expect(call('forgotten', `echo '${settings} '`).status).toBe(status);
+  });
+
+  test.each([
+    ['node-1=True node-2=True', 0],
+    ['node-1=True node-1=True', 1],
+    ['node-1=True node-2=False', 1],
+    ['node-1=True node-2=True node-2=False', 1],
+  ])('with gateways %s serves on two hosts: %i', (pods, status) => {
+    expect(call('gateways_serve', `printf '%s\\n' ${pods}`).status).toBe(status);
+  });
+
+  test('keeps the hosts that its gateways list now, unless their owner has given them a list', () => {
+    const kubectl = (own: string) =>
+      `case "$*" in *patch*) echo "\${*: -1}" ;; *deployment*) echo '{"a":1}' ;; *) printf %s '${own}' ;; esac`;
+    expect(JSON.parse(call('keep_gateways', kubectl('')).stdout)).toEqual({
+      metadata: { annotations: { 'a/kept': 'true' } },
+      spec: { affinity: { nodeAffinity: { a: 1 } } },
+    });
+    expect(call('keep_gateways', kubectl('{}'))).toMatchObject({ status: 0, stdout: '' });
+  });
+});
+
 describe('names in /etc/hosts', () => {
   const without = (hosts: string, gateway: string) => {
     writeFileSync(path.join(folder, 'hosts'), hosts);

@@ -1,13 +1,15 @@
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { namespace } from '@/lib/runbook/rainbond/names';
+import { keptGateways } from '@/lib/runbook/rainbond/operator';
 import { entryAddressOf } from '@/lib/runbook/rainbond/target';
 import { gatewayNodesOf } from '@/lib/runbook/rainbond/values-common';
 import { type StepDraft, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
+import { scriptFile } from '@/lib/text/script-file';
 
 /**
- * Rainbond's settings without the host: its gateways, its builders, and the members of Kubernetes' etcd that 5.17 asks. They are what the next install would write; the operator reads them
- * when it starts. Null where Rainbond never knew the host.
+ * Rainbond's settings without the host: its gateways, its builders, and the members of Kubernetes' etcd that 5.17 asks. They are what the next install would write.
+ * Null where Rainbond never knew the host.
  *
  * @param after the plan without the host
  */
@@ -35,31 +37,30 @@ export function tellRainbond(after: Plan, host: PlanHost, runner: PlanHost): Omi
       },
     }),
   };
-  const look = `knows() { # whether the settings still name the host
-  local all
-  all=$(kubectl -n ${namespace} get rainbondclusters.rainbond.io -o 'go-template={{range .items}}{{with .spec}}{{range .nodesForGateway}}{{.name}} {{end}}{{range .nodesForChaos}}{{.name}} {{end}}{{with .etcdConfig}}{{range .endpoints}}{{.}} {{end}}{{end}}{{end}}{{end}}') || return 2
-  case " $all" in *${quote(` ${host.name} `)}*${asked ? `|*${quote(` ${internalAddressOf(host)}:2379 `)}*` : ''}) return 0 ;; esac
-  return 1
-}
-asked=0
-knows || asked=$?`;
+  const member = asked ? `${internalAddressOf(host)}:2379` : '';
+  const look = scriptFile('lib/operations/remove-host/rainbond.sh', {
+    ...{ namespace, node: host.name, member, kept: keptGateways },
+    gateways: spec.nodesForGateway.length,
+  });
   return {
     action: 'remove-from-rainbond',
     host: runner.name,
     phase: 'remaining-hosts',
     observe: `${look}
-case $asked in 0) exit 1 ;; 1) exit 0 ;; *) exit 3 ;; esac`,
-    act: `${waitFor}
+{ forgotten && gateways_serve; } > /dev/null || exit $?`,
+    act: `${look}
+keep_gateways
 for cluster in $(kubectl -n ${namespace} get rainbondclusters.rainbond.io -o name); do
   kubectl -n ${namespace} patch "$cluster" --type=merge -p ${quote(JSON.stringify({ spec }))}
 done
-echo 'The operator starts again: that is when it reads its settings'
-kubectl -n ${namespace} rollout restart deployment rainbond-operator
-kubectl -n ${namespace} rollout status deployment rainbond-operator --timeout=300s`,
+# the operator reads its settings when a component changes; for a new operator the hosts that are left may have no room
+kubectl -n ${namespace} annotate --overwrite rbdcomponents.rainbond.io --all "slipway.io/hosts-changed=$(date +%s)" > /dev/null`,
     verify: `${look}
-[ "$asked" = 1 ] || { echo 'The settings of Rainbond still name ${host.name}' >&2; exit 1; }
+${waitFor}
+forgotten >&2 || exit 1
+wait_for 300 'the gateways' gateways_serve
 echo 'Rainbond no longer counts on ${host.name}'`,
-    deadlineSeconds: { act: 400 },
+    deadlineSeconds: { act: 120, verify: 330 },
     estimateSeconds: 20,
   };
 }

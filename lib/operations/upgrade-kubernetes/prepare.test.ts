@@ -91,7 +91,7 @@ test('a version that doesn’t fit is refused with those that do', async () => {
 
 test('a risk has to be accepted, and what was accepted is part of what runs', async () => {
   const drain = (alone: string[]) => ({
-    ...{ nodes: {}, etcd: {}, alone, held: [], local: [], volumes: [] },
+    ...{ nodes: {}, etcd: {}, members: {}, alone, held: [], local: [], volumes: [] },
     room: { asked: { cpu: 0, memory: 0 }, free: { cpu: 0, memory: 0 } },
   });
   const withPods = (...alone: string[]) => {

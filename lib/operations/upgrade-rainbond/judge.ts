@@ -5,6 +5,7 @@ import { hostsWithRole, type Plan, type Rainbond } from '@/lib/plan/schema';
 import { isAtLeast } from '@/lib/plan/version';
 import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Runbook } from '@/lib/runbook/runbook';
+import { gatewaysInTurn } from '../gateway-pause';
 import type { Said, Section } from '../prepared';
 import { suppliesSaid } from '../upgrade-kubernetes/judge';
 import type { RainbondLook } from './look';
@@ -17,9 +18,6 @@ export const refusalCodes = [
 ] as const;
 /** The compiler's codes have their texts in `runbook.errors`. */
 export type Refusal = (typeof refusalCodes)[number] | CompileErrorCode;
-
-/** Its operator replaces gateways one at a time (`controllers/handler/apigateway.go`); earlier ones stop all of them first. */
-const gatewaysInTurn = '6.9.6';
 
 /** What is known of one upgrade, to be told before it. */
 export type Upgrading = {

@@ -10,7 +10,7 @@ const folder = mkdtempSync(path.join(tmpdir(), 'slipway-operator-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** What kubectl is asked to change, with helm between stop and start. `replicas` is the operator's Deployment; '' is none. */
-function run(replicas: string): string[] {
+function run(replicas: string, kept = ''): string[] {
   const log = path.join(folder, 'log');
   writeFileSync(log, '');
   writeFileSync(path.join(folder, 'replicas'), replicas);
@@ -23,6 +23,7 @@ kubectl() {
   case $all in
     *'get deployment'*) [ -n "$have" ] && echo "$have" ;;
     *'get pods'*) echo rbd-api-1; [ "$have" = 0 ] || echo rainbond-operator-new ;;
+    *'get rbdcomponents'*) printf %s '${kept}' ;;
     *'get leases'*) echo rainbond-operator-new_0f ;;
     *scale*) echo "scale \${all##*=}" >> log; printf %s "\${all##*=}" > replicas ;;
     *) echo "$3 $4" >> log ;;
@@ -44,4 +45,8 @@ test('the operator is stopped while helm changes what it reads, and runs again b
 
 test('a first install has none to stop or to wait for', () => {
   expect(run('')).toEqual(['helm']);
+});
+
+test('gateways that a removal has kept on their hosts follow the plan again', () => {
+  expect(run('1', 'true')).toEqual(['scale 0', 'helm', 'patch rbdcomponents.rainbond.io', 'scale 1', 'rollout status']);
 });

@@ -2,6 +2,9 @@ import { namespace } from './names';
 
 const deployment = 'rainbond-operator';
 
+/** On rbd-gateway while it has a list of hosts of its own, from the removal of a host to the next install. */
+export const keptGateways = 'slipway.io/kept-hosts';
+
 /** The lease by which one operator works at a time, the same in all releases of 6.x. */
 const lease = 'c3e7a49c.rainbond.io';
 
@@ -39,6 +42,9 @@ export const operatorStarts = `operator_works() {
 }
 operator_starts() {
   [ -n "$operator_was" ] || return 0
+  local kept
+  kept=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io rbd-gateway --ignore-not-found -o 'jsonpath={.metadata.annotations.${keptGateways.replaceAll('.', '\\.')}}')
+  [ -z "$kept" ] || kubectl -n ${namespace} patch rbdcomponents.rainbond.io rbd-gateway --type=merge -p '{"metadata":{"annotations":{"${keptGateways}":null}},"spec":{"affinity":null}}'
   [ "$(kubectl -n ${namespace} get deployment ${deployment} -o 'jsonpath={.spec.replicas}')" != 0 ] || operator_stays
   kubectl -n ${namespace} rollout status deployment ${deployment} --timeout=300s
   wait_for 60 'the operator' operator_works || echo 'Going on: components are waited for next'

@@ -12,6 +12,12 @@ primary() { # the member that writes
   echo 'no member of the group writes'
   return 1
 }
+rolled_out() { # DAEMONSET: all of its pods are of the present manifest
+  local seen wanted read updated of
+  seen=$(kubectl -n slipway-database get daemonset "$1" -o 'jsonpath={.metadata.generation} {.status.observedGeneration} {.status.desiredNumberScheduled} {.status.updatedNumberScheduled}') || return 1
+  read -r wanted read of updated <<< "$seen"
+  [ "$wanted ${updated:-0}" = "$read $of" ] || { echo "${updated:-0} of ${of:-0} pods of $1 have the present settings"; return 1; }
+}
 grouped() { # COUNT: as many members are in the group
   local pod found=
   for pod in $(pods); do

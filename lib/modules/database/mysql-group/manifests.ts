@@ -1,10 +1,7 @@
 import { sha256 } from '@/lib/runbook/sha256';
 import { scriptFile } from '@/lib/text/script-file';
-import { mysqlImage, proxyImage } from './traits';
+import { databaseNamespace, memberLabel, mysqlImage, proxyImage } from './traits';
 
-export const databaseNamespace = 'slipway-database';
-/** Hosts with it carry a member. */
-export const memberLabel = 'slipway.io/mysql';
 export const serviceName = 'mysql';
 /** Where a host says whether its MySQL is the one that writes. */
 const rolePort = 3380;
@@ -143,6 +140,8 @@ kind: DaemonSet
 metadata: {name: mysql-proxy, namespace: ${databaseNamespace}}
 spec:
   selector: {matchLabels: {app: mysql-proxy}}
+  # a node's clients have no other proxy: the new one runs before the old one ends
+  updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
   template:
     metadata: {labels: {app: mysql-proxy}, annotations: {${sumMark}: MANIFEST-SUM}}
     spec:

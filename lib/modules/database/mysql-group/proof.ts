@@ -1,6 +1,6 @@
 import { scriptFile } from '@/lib/text/script-file';
-import { databaseNamespace, serviceName } from './manifests';
-import { rainbondAccount } from './traits';
+import { serviceName } from './manifests';
+import { databaseNamespace, rainbondAccount } from './traits';
 
 const { user, console } = rainbondAccount;
 

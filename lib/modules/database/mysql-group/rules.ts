@@ -3,9 +3,7 @@ import { hostsWithFewestRoles } from '@/lib/plan/fewest-roles';
 import { fix } from '@/lib/plan/fixes/fix';
 import { rule } from '@/lib/plan/rule';
 import { hostsWithRole } from '@/lib/plan/schema';
-
-/** Two of three go on without the third; two alone could not tell who is cut off. */
-const members = 3;
+import { groupSize as members } from './traits';
 
 /** `hosts`: names with a comma and a blank between them; a name holds neither. */
 export const addMysqlHosts = fix(

@@ -1,6 +1,7 @@
 import { type Judge, say, unknown } from '@/lib/cluster/now/say';
 import { current } from '@/lib/cluster/reading';
 import { quorum } from '@/lib/plan/quorum';
+import { groupSize } from './traits';
 
 /** A member is ready while it is in the group. */
 const status: Judge = ({ readings: { objects } }) => {
@@ -8,7 +9,9 @@ const status: Judge = ({ readings: { objects } }) => {
   if (!seen) return unknown('database', [objects]);
   const { ready, of } = seen.mysql;
   if (of === 0) return say('database', [objects], 'down', 'componentMissing', { name: 'MySQL' });
-  const state = ready < quorum(of) ? 'down' : ready < of ? 'degraded' : 'up';
-  return say('database', [objects], state, 'component', { name: 'MySQL', ready, of });
+  // A host that was removed has no pod, and is missed all the same.
+  const whole = Math.max(of, groupSize);
+  const state = ready < quorum(of) ? 'down' : ready < whole ? 'degraded' : 'up';
+  return say('database', [objects], state, 'component', { name: 'MySQL', ready, of: whole });
 };
 export default status;

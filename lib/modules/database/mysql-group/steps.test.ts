@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { databaseSchema, type Plan } from '@/lib/plan/schema';
 import { compile } from '@/lib/runbook/compile';
+import { runWith } from '@/lib/runbook/kubernetes/testing-host';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
 import { scriptFile } from '@/lib/text/script-file';
 import { groupManifests } from './manifests';
@@ -40,6 +41,16 @@ test('other files make other pods, the same ones the same', () => {
   expect(of(3306)).toEqual(of(3306));
   expect(of(3307).sum).not.toBe(of(3306).sum);
   for (const document of parseAllDocuments(of(3306).text)) expect(document.errors).toEqual([]);
+});
+
+test.each([
+  ['2 2 3 3', 0],
+  ['2 2 3 1', 1],
+  ['2 2 3', 1],
+  ['2 1 3 3', 1],
+])('generation, observed generation, wanted and updated pods of %s end a roll-out with %i', (said, exitCode) => {
+  const script = `${scriptFile('lib/modules/database/mysql-group/group.sh')}\nrolled_out mysql`;
+  expect(runWith({ kubectl: `echo ${said}` }, script)).toMatchObject({ exitCode });
 });
 
 describe('the keeper', () => {

@@ -9,9 +9,9 @@ import { file, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Steps } from '../../module';
-import { databaseNamespace, groupManifests, type Member, memberLabel, serviceName, sumMark } from './manifests';
+import { groupManifests, type Member, serviceName, sumMark } from './manifests';
 import { rainbondWrites } from './proof';
-import { addressOutput, rainbondAccount } from './traits';
+import { addressOutput, databaseNamespace, memberLabel, rainbondAccount } from './traits';
 
 const replicationPassword = 'mysql-replication';
 const functions = scriptFile('lib/modules/database/mysql-group/group.sh');
@@ -30,7 +30,7 @@ function group(target: ServiceTarget, members: Member[], port: number): Step {
   const state = `${functions}
 as_wanted() {
   [ "$(kubectl -n ${databaseNamespace} get configmap mysql -o 'jsonpath={.metadata.annotations.${sumMark.replaceAll('.', '\\.')}}' 2>/dev/null)" = ${sum} ] || { echo 'MySQL is not there, or of another manifest'; return 1; }
-  grouped ${count}
+  rolled_out mysql && rolled_out mysql-proxy && grouped ${count}
 }`;
   return clusterStep(target, {
     action: 'mysql-group',
@@ -57,7 +57,8 @@ kubectl apply -f ${secret}
 kubectl apply -f ${manifests}`,
     verify: `${state}
 ${waitFor}
-wait_for 420 'the group of MySQL' as_wanted
+# a new member copies all data first, then the others start again one by one
+wait_for 1800 'the group of MySQL' as_wanted
 as_wanted`,
     outputs: [
       {
@@ -66,7 +67,7 @@ as_wanted`,
         read: `kubectl -n ${databaseNamespace} get service ${serviceName} -o 'jsonpath={.spec.clusterIP}'`,
       },
     ],
-    deadlineSeconds: { act: 120, verify: 450 },
+    deadlineSeconds: { act: 120, verify: 1830 },
     estimateSeconds: 60,
   });
 }

@@ -6,6 +6,12 @@ import type { Traits } from '../../module';
 export const mysqlImage = 'docker.io/library/mysql:8.4';
 export const proxyImage = 'docker.io/library/haproxy:3.2';
 
+/** Two of three go on without the third; two alone could not tell who is cut off. */
+export const groupSize = 3;
+export const databaseNamespace = 'slipway-database';
+/** Hosts with it carry a member. */
+export const memberLabel = 'slipway.io/mysql';
+
 /** What a step reads from the cluster: where the databases answer. */
 export const addressOutput = 'database-address';
 export const rainbondAccount = {
@@ -16,7 +22,8 @@ export const rainbondAccount = {
 } as const;
 
 const traits: Traits<'database', 'mysql-group'> = {
-  roles: [{ role: 'mysql', hosts: 3 }],
+  roles: [{ role: 'mysql', hosts: groupSize }],
+  group: { name: 'MySQL', namespace: databaseNamespace, app: 'mysql', nodeLabel: memberLabel },
   forRainbond: () => ({ ...rainbondAccount, host: `@{output:${addressOutput}}`, port: 3306 }),
   images: () => [mysqlImage, proxyImage],
   // A member with what stands beside it, and the proxy of each node.

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { samplePlan, withRainbond } from '@/lib/plan/samples';
+import { withoutHost } from '@/lib/plan/without-host';
+import { gatewayPause } from './gateway-pause';
+import { withRelease } from './upgrade-rainbond/releases';
+
+const withGateways = (release: string) =>
+  withRelease(
+    samplePlan((plan) => {
+      withRainbond(plan);
+      for (const host of plan.hosts) host.roles = [...new Set([...host.roles, 'gateway' as const])];
+    }),
+    release,
+  );
+
+it.each([
+  ['6.9.3', 'review.gatewaysTogether'],
+  ['6.9.8', 'review.gatewaysInTurn'],
+])('with Rainbond %s an install with other gateways is announced as %s', (release, text) => {
+  const three = withGateways(release);
+  const two = withoutHost(three, three.hosts[0]?.name ?? '');
+  expect(gatewayPause(three, two)).toEqual([{ text }]);
+  expect(gatewayPause(two, three)).toEqual([{ text }]);
+});
+
+it('announces nothing for the same gateways, or for the first install of Rainbond', () => {
+  const plan = withGateways('6.9.3');
+  expect(gatewayPause(plan, plan)).toEqual([]);
+  expect(gatewayPause(samplePlan(), plan)).toEqual([]);
+});

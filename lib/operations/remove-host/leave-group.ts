@@ -1,0 +1,33 @@
+import type { groupsOf } from '@/lib/modules/of-plan';
+import type { PlanHost } from '@/lib/plan/schema';
+import { type StepDraft, waitFor } from '@/lib/runbook/step';
+import { scriptFile } from '@/lib/text/script-file';
+
+/** A member that stops in order hands over at once. One that dies with its host's Kubernetes is waited for by the others. */
+export function leaveGroup(
+  { name, namespace, app, nodeLabel, members }: ReturnType<typeof groupsOf>[number],
+  host: PlanHost,
+  runner: PlanHost,
+): Omit<StepDraft, 'needs'> {
+  const functions = scriptFile('lib/operations/remove-host/group.sh', {
+    ...{ service: name, namespace, app, node: host.name },
+    others: members.flatMap((each) => (each.name === host.name ? [] : [each.name])).join(' '),
+  });
+  return {
+    action: 'remove-from-group',
+    host: runner.name,
+    phase: 'drain',
+    observe: `${functions}
+has_left > /dev/null || exit $?`,
+    act: `${functions}
+${waitFor}
+wait_for 120 'the other members' can_be_spared
+kubectl label node "$node" ${nodeLabel}-
+wait_for 120 'the member to stop' has_left`,
+    verify: `${functions}
+has_left >&2 || exit 1
+echo "$service runs without $node"`,
+    deadlineSeconds: { act: 300 },
+    estimateSeconds: 10,
+  };
+}
