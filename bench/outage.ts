@@ -3,6 +3,7 @@ import { type RunningConsole, startConsole } from '../e2e/console';
 import { createOwner, install, planForLab, review } from '../e2e/journey';
 import { lab } from '../e2e/lab';
 import {
+  bringBack,
   bundledImage,
   deployApplication,
   killUnderLoad,
@@ -43,6 +44,7 @@ try {
   const outages = [];
   for (const name of names) {
     const outage = await killUnderLoad(facts, name);
+    await bringBack(name);
     console.log(`${name}: console ${seconds(outage.console)} s, application ${seconds(outage.application)} s`);
     outages.push(outage);
   }

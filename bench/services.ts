@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
 import { type RunningConsole, startConsole } from '../e2e/console';
-import { lab } from '../e2e/lab';
-import { clusterWithMysql, memberHosts, startCommitting, wholeGroup, withoutPower } from '../e2e/mysql';
+import { lab, labName } from '../e2e/lab';
+import { clusterWithMysql, startCommitting, wholeGroup, withoutPower } from '../e2e/mysql';
 import type { Written } from '../e2e/writer';
 import { takeover } from '../lib/modules/database/mysql-group/availability';
 import { browserOptions } from './parts/browser';
@@ -19,6 +19,7 @@ const browser = await chromium.launch(browserOptions());
 try {
   await lab.run('bundle', 'standin', 'mysql');
   const facts = await lab.fresh(3);
+  const memberHosts = facts.hosts.map(labName);
   running = await startConsole();
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   await clusterWithMysql(page, running.ownerLink, facts);

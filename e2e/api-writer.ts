@@ -13,8 +13,9 @@ type Kubeconfig = {
  * A client that writes through the API's virtual address twice a second, each time an object of its own, until `stop`.
  *
  * @param file the kubeconfig that a user downloads
+ * @param node a control plane that is there at the end
  */
-export async function startWriting(file: string): Promise<Writer> {
+export async function startWriting(file: string, node = 'node1'): Promise<Writer> {
   const { clusters, users }: Kubeconfig = parse(await readFile(file, 'utf8'));
   const [{ cluster }] = clusters;
   const [{ user }] = users;
@@ -46,10 +47,10 @@ export async function startWriting(file: string): Promise<Writer> {
   return keepWriting(500, {
     write: (id) => post(`written-${run}-${id}`),
     async collect() {
-      const there = await lab.kubectl('node1', `get configmaps -l written=${run} -o name`);
+      const there = await lab.kubectl(node, `get configmaps -l written=${run} -o name`);
       // In one request: kubectl would delete five a second.
       await lab.kubectl(
-        'node1',
+        node,
         `delete --raw '/api/v1/namespaces/default/configmaps?labelSelector=written=${run}' > /dev/null`,
       );
       return (there.match(/\d+$/gm) ?? []).map(Number);

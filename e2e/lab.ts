@@ -16,11 +16,16 @@ const exec = (file: string, args: string[], options: ExecFileOptions = {}) =>
 export type LabFacts = {
   hosts: { name: string; address: string; port: number; hostKeys: { type: string; fingerprint: string }[] }[];
   vip: string;
+  /** Where a test has moved the applications' address to. */
+  applicationVip?: string;
   ssh: { user: string; password: string; privateKeyFile: string };
   users: { name: string; sudo: string; password: string }[];
   bundle: string;
   overrides: { kubeadm: string; containerd: string };
 };
+
+/** What the lab calls a host, whatever name a plan gave it. */
+export const labName = ({ address }: { address: string }) => `node${Number(address.split('.')[3]) - 10}`;
 
 /** The lab from outside the product: nothing here goes through Slipway. */
 export const lab = {
@@ -51,6 +56,9 @@ export const lab = {
   /** kubectl on that host with the cluster's own admin.conf. */
   async kubectl(node: string, args: string): Promise<string> {
     return lab.ssh(node, `kubectl --kubeconfig /etc/kubernetes/admin.conf ${args}`);
+  },
+  async apply(node: string, manifests: string): Promise<string> {
+    return lab.kubectl(node, `apply -f - <<'YAML'\n${manifests}\nYAML`);
   },
   /** `node1 Ready` and so on, as that host is told. */
   async nodes(node = 'node1'): Promise<string[]> {

@@ -5,14 +5,12 @@ import { expect, type Page } from '@playwright/test';
 import { type Connection, createConnection, type RowDataPacket } from 'mysql2/promise';
 import ssh2 from 'ssh2';
 import { createOwner, install, openStep, planForLab, review, saved } from './journey';
-import { type LabFacts, lab } from './lab';
+import { type LabFacts, lab, labName } from './lab';
 import { choose } from './rainbond';
 import { endsWell } from './run-log';
 import { keepWriting, type Writer } from './writer';
 
 /** The group of MySQL on the lab's three hosts, from outside the product. */
-
-export const memberHosts = ['node1', 'node2', 'node3'];
 
 /** From a new console to a cluster with the group. The lab's bundle has to have `mysql`. */
 export async function clusterWithMysql(page: Page, ownerLink: string, facts: LabFacts): Promise<void> {
@@ -46,7 +44,7 @@ export async function wholeGroup({ hosts }: LabFacts): Promise<string> {
     writes = await all('');
     expect(writes.filter(Boolean)).toHaveLength(1);
   }).toPass({ timeout: 8 * 60_000, intervals: [2_000] });
-  return memberHosts[writes.indexOf(true)] ?? '';
+  return hosts.map(labName)[writes.indexOf(true)] ?? '';
 }
 
 /** A client on that host that commits ten rows a second as Rainbond does: with its account, through the Service and the host's proxy. */
@@ -55,7 +53,7 @@ export async function startCommitting(facts: LabFacts, node: string): Promise<Wr
   const service = await get("service mysql -o 'jsonpath={.spec.clusterIP}'");
   const password = atob(await get("secret mysql -o 'jsonpath={.data.rainbond}'"));
   const login = {
-    host: facts.hosts[memberHosts.indexOf(node)]?.address,
+    host: facts.hosts.find((host) => labName(host) === node)?.address,
     username: 'root',
     privateKey: await lab.privateKey(facts),
   };

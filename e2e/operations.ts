@@ -69,8 +69,7 @@ export async function startRemoval(page: Page, name: string, host: string): Prom
  * healthy pod. They can live on `other` too.
  */
 export async function heldPods(host: string, other: string): Promise<{ released: (page: Page) => Promise<void> }> {
-  const apply = (yaml: string) =>
-    lab.ssh(other, `kubectl --kubeconfig /etc/kubernetes/admin.conf apply -f - <<'YAML'\n${yaml}\nYAML`);
+  const apply = (yaml: string) => lab.apply(other, yaml);
   const image = (await lab.ssh(other, "ctr -n k8s.io images ls -q | grep '/pause:' | head -n 1")).trim();
   await lab.kubectl(other, `label node ${host} ${other} held=yes --overwrite`);
   await lab.kubectl(other, `cordon ${other}`);

@@ -25,7 +25,7 @@ export async function startMysql(): Promise<string> {
 }
 
 /** A free address of the lab's network, beside the one of the Kubernetes API. */
-export const applicationVip = ({ vip }: LabFacts) => vip.replace(/\.\d+$/, '.101');
+export const applicationVip = (facts: LabFacts) => facts.applicationVip ?? facts.vip.replace(/\.\d+$/, '.101');
 
 const labDir = process.env.LAB_DIR ?? '.lab';
 
@@ -79,7 +79,7 @@ export async function deployApplication(image = officialImage): Promise<void> {
   const manifests = (/```yaml\n([\s\S]*?)```/.exec(tutorial)?.[1] ?? '').replace(officialImage, image);
   expect(manifests).toContain(`image: ${image}`);
   expect(manifests).toContain(`host: ${application.host}`);
-  await lab.ssh('node1', `kubectl --kubeconfig /etc/kubernetes/admin.conf apply -f - <<'Y'\n${manifests}\nY`);
+  await lab.apply('node1', manifests);
   await expect
     .poll(() => lab.kubectl('node1', "get deployment hello -o 'jsonpath={.status.readyReplicas}'"), { timeout: 60_000 })
     .toBe('2');
@@ -100,8 +100,8 @@ export async function rainbondRuns(page: Page, minutes = 15): Promise<void> {
   await endsWell(page, page.getByText(/^Rainbond .* runs on \d+ nodes?/).first(), minutes * 60_000);
 }
 
-/** From the cluster page; the cluster has nothing of it afterwards, and its three nodes are Ready. */
-export async function uninstallRainbond(page: Page, plan: string): Promise<void> {
+/** From the cluster page; `node` sees nothing of it afterwards, and so many nodes Ready. */
+export async function uninstallRainbond(page: Page, plan: string, node = 'node1', count = 3): Promise<void> {
   await page.getByRole('link', { name: /^Uninstall Rainbond/ }).click();
   await page.waitForURL(/\/cluster\/uninstall$/);
   await page.screenshot({ path: `screenshots/lab-uninstall-${plan}.png` });
@@ -112,12 +112,12 @@ export async function uninstallRainbond(page: Page, plan: string): Promise<void>
   await page.waitForURL(/\/runs\/\d+/, { timeout: 30_000 });
   await endsWell(page, page.getByText('Rainbond is uninstalled'), 5 * 60_000);
   const left = await lab.kubectl(
-    'node1',
+    node,
     'get namespaces,customresourcedefinitions,clusterroles -o name | grep -i -E "rbd-system|rainbond" || true',
   );
   expect(left.trim()).toBe('');
-  const nodes = await lab.kubectl('node1', "get nodes --no-headers | awk '{print $2}'");
-  expect(nodes.trim().split('\n')).toEqual(['Ready', 'Ready', 'Ready']);
+  const nodes = await lab.kubectl(node, "get nodes --no-headers | awk '{print $2}'");
+  expect(nodes.trim().split('\n')).toEqual(Array(count).fill('Ready'));
 }
 
 /**
@@ -127,21 +127,33 @@ export async function uninstallRainbond(page: Page, plan: string): Promise<void>
 export const noCause = (page: Page) =>
   expect.poll(() => page.locator('[data-cause]').allInnerTexts(), { timeout: 330_000 }).toEqual([]);
 
+/** Images of a release that pods of Rainbond run, each once. */
+export const releases = async (node = 'node1') => {
+  const images = await lab.kubectl(
+    node,
+    "-n rbd-system get pods --field-selector status.phase=Running -o 'jsonpath={.items[*].spec.containers[*].image}'",
+  );
+  return new Set(images.split(/\s+/).flatMap((each) => /:(v\d.*-release)$/.exec(each)?.[1] ?? []));
+};
+
 /** ms without an answer through the entry; null: it never came back. */
 export type Outage = { console: number | null; application: number | null };
 
-/** Pulls a host's plug while console and application are asked through the entry, and switches it on again; until all is as before. */
-export async function killUnderLoad(facts: LabFacts, name: string): Promise<Outage> {
-  const address = applicationVip(facts);
-  const polling = startPolling([
-    { name: 'console', url: `http://${address}:7070/`, good: (body) => /rbd-app-ui/.test(body) },
+/** Asks console and application through the entry, until it is stopped. */
+export const pollEntry = (facts: LabFacts) =>
+  startPolling([
+    { name: 'console', url: `http://${applicationVip(facts)}:7070/`, good: (body) => /rbd-app-ui/.test(body) },
     {
       name: 'application',
-      url: `http://${address}/`,
+      url: `http://${applicationVip(facts)}/`,
       host: application.host,
       good: (body) => /^hello from/.test(body),
     },
   ]);
+
+/** Pulls a host's plug while console and application are asked through the entry; until both have answered for a while. */
+export async function killUnderLoad(facts: LabFacts, name: string): Promise<Outage> {
+  const polling = pollEntry(facts);
   await sleep(3_000);
   await lab.run('kill', name);
   const killed = Number(await readFile(`${labDir}/hosts/${name}/killed-at`, 'utf8'));
@@ -154,16 +166,15 @@ export async function killUnderLoad(facts: LabFacts, name: string): Promise<Outa
     await sleep(1_000);
   }
   const samples = await polling.stop();
-  await lab.run('start', name);
-  await allReady(name);
   return {
     console: outageMs(samples.console ?? [], killed),
     application: outageMs(samples.application ?? [], killed),
   };
 }
 
-/** Every node Ready and every pod of Rainbond and of the application too: the next loss finds the cluster whole. */
-async function allReady(name: string): Promise<void> {
+/** Switches a host on. Then every node is Ready, and every pod of Rainbond and of the application: the next loss finds the cluster whole. */
+export async function bringBack(name: string): Promise<void> {
+  await lab.run('start', name);
   const other = name === 'node1' ? 'node2' : 'node1';
   const state = async () => {
     const nodes = await lab.kubectl(other, "get nodes --no-headers | grep -vc ' Ready ' || true");

@@ -1,24 +1,44 @@
 import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:tls';
 import { expect, type Page, test } from '@playwright/test';
+import { longestSilenceMs } from '../bench/parts/outage';
 import { buildPlan } from '../lib/plan/testing/build-plan';
+import { startWriting } from './api-writer';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, field, install, openStep, pageErrors, planAddress, planForLab, review, saved } from './journey';
-import { type LabFacts, lab } from './lab';
+import {
+  addHost,
+  artifacts,
+  createOwner,
+  field,
+  install,
+  openStep,
+  pageErrors,
+  planAddress,
+  planForLab,
+  review,
+  saved,
+} from './journey';
+import { type LabFacts, lab, labName } from './lab';
 import { offlineBundle } from './lab-upstream';
-import { memberHosts, startCommitting, wholeGroup, withoutPower } from './mysql';
+import { expectAsModelled } from './model';
+import { startCommitting, wholeGroup, withoutPower } from './mysql';
+import { reviewRemoval, startRemoval, startTyped } from './operations';
 import {
   applicationVip,
   choose,
   deployApplication,
   killUnderLoad,
   noCause,
+  pollEntry,
   rainbondRuns,
+  releases,
   sharedClass,
   shareNodeImages,
   storageForRainbond,
   uninstallRainbond,
 } from './rainbond';
+import { endsWell } from './run-log';
 import type { Writer } from './writer';
 
 /**
@@ -33,11 +53,13 @@ test.skip(() => !present, `there is no real Rainbond in ${source}`);
 
 /** Most sites have names of their own; the lab knows its hosts as these. */
 const names = ['web-a', 'web-b', 'db-1'];
+/** The lab's host that outlives all tests: the cluster is asked there. */
+const stays = 'node2';
 const image = 'goodrain.me/lab/hello:1';
 /** Long after a good end, which takes 8 minutes where nothing else runs: a slow machine is no fault of an install. */
 const mostMinutes = 25;
 
-/** With the tests that take a quarter of an hour more. */
+/** With the tests that take half an hour more. */
 const asked = process.env.SLIPWAY_E2E_OPERATIONS === '1';
 
 let facts: LabFacts;
@@ -114,7 +136,7 @@ test('the last page of the run says where the console is and how to get in, and 
 /** Keys of region-config, as a console elsewhere is given them. */
 async function regionConfig(): Promise<{ address: URL; certificate: string; key: string }> {
   const { data, binaryData } = JSON.parse(
-    await lab.kubectl('node1', '-n rbd-system get configmap region-config -o json'),
+    await lab.kubectl(stays, '-n rbd-system get configmap region-config -o json'),
   ) as { data: Record<string, string>; binaryData: Record<string, string> };
   const file = (name: string) => Buffer.from(binaryData[name] ?? '', 'base64').toString();
   return { address: new URL(data.apiAddress ?? ''), certificate: file('client.pem'), key: file('client.key.pem') };
@@ -148,25 +170,22 @@ test('the region’s API answers at the entry to the certificate of region-confi
   expect(await askRegion(false)).toMatchObject({ said: '' });
 });
 
-test('an image is pushed to the built-in registry, and every node runs it from there', async () => {
-  test.setTimeout(5 * 60_000);
+/** Pushes an image to the built-in registry, and sees it pulled by each node that lives. */
+async function pushAndRun(image: string, nodes: number): Promise<void> {
   const login = await lab.kubectl(
-    'node1',
+    stays,
     "-n rbd-system get rainbondcluster rainbondcluster -o 'jsonpath={.spec.imageHub.username}:{.spec.imageHub.password}'",
   );
-  // Hosts keep no layers of the images that they were given, so that one comes from outside, as from a developer's machine.
-  await shareNodeImages(labImages);
   await lab.ssh(
-    'node1',
+    stays,
     `set -e -o pipefail
      ctr -n lab images import /srv/shared/images.tar > /dev/null
      ctr -n lab images tag docker.io/lab/busybox:1.35 ${image} > /dev/null
      ctr -n lab images push --local -k --user '${login}' ${image} > /dev/null`,
   );
-  await lab.ssh(
-    'node1',
-    `kubectl --kubeconfig /etc/kubernetes/admin.conf apply -f - <<'Y'
-apiVersion: apps/v1
+  await lab.apply(
+    stays,
+    `apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: pulled, namespace: rbd-system}
 spec:
@@ -177,18 +196,24 @@ spec:
       terminationGracePeriodSeconds: 0
       tolerations: [{operator: Exists}]
       imagePullSecrets: [{name: rbd-hub-credentials}]
-      containers: [{name: hello, image: ${image}, imagePullPolicy: Always, command: [sleep, infinity]}]
-Y`,
+      containers: [{name: hello, image: ${image}, imagePullPolicy: Always, command: [sleep, infinity]}]`,
   );
   const ready = () =>
-    lab.kubectl('node1', "-n rbd-system get daemonset pulled -o 'jsonpath={.status.numberReady}'").catch(String);
-  await expect.poll(ready, { timeout: 2 * 60_000 }).toBe(String(facts.hosts.length));
-  await lab.kubectl('node1', '-n rbd-system delete daemonset pulled');
+    lab.kubectl(stays, "-n rbd-system get daemonset pulled -o 'jsonpath={.status.numberReady}'").catch(String);
+  await expect.poll(ready, { timeout: 2 * 60_000 }).toBe(String(nodes));
+  await lab.kubectl(stays, '-n rbd-system delete daemonset pulled');
+}
+
+test('an image is pushed to the built-in registry, and every node runs it from there', async () => {
+  test.setTimeout(5 * 60_000);
+  // Hosts keep no layers of the images that they were given, so that one comes from outside, as from a developer's machine.
+  await shareNodeImages(labImages);
+  await pushAndRun(image, 3);
 });
 
 test('the console runs twice, on two hosts', async () => {
   const pods = await lab.kubectl(
-    'node1',
+    stays,
     '-n rbd-system get pods -l name=rbd-app-ui -o \'jsonpath={range .items[*]}{.spec.nodeName}={.status.conditions[?(@.type=="Ready")].status} {end}\'',
   );
   const on = pods.trim().split(' ');
@@ -197,53 +222,14 @@ test('the console runs twice, on two hosts', async () => {
   expect(new Set(on).size).toBe(2);
 });
 
-async function nothingLost(writer: Writer): Promise<void> {
-  await writer.goesOn();
-  const { silentMs, acknowledged, lost } = await writer.stop();
-  console.log(`Rainbond’s database: ${silentMs} ms without writes, ${acknowledged} acknowledged`);
-  expect(lost).toEqual([]);
-}
-
-test('the platform survives the loss of the host that holds the address of the API, and loses no transaction', async () => {
-  test.setTimeout(10 * 60_000);
-  const holder = await lab.holderOf(memberHosts, facts.vip);
-  const writer = await startCommitting(facts, holder === 'node1' ? 'node2' : 'node1');
-  const failover = await lab.failover();
-  expect(failover).toMatchObject({ etcdHealthyAfter: true, backMs: expect.any(Number) });
-  expect(failover.vipNow).not.toBeNull();
-  // The databases with it: the host that is back joins their group by itself.
-  await wholeGroup(facts);
-  await nothingLost(writer);
-});
-
-test('console and an application answer again after the loss of the host that holds their address', async () => {
-  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
-  test.setTimeout(10 * 60_000);
-  // Nodes pulled the image with a login: pods of other namespaces need it as well, even where the image is there.
-  await lab.ssh(
-    'node1',
-    `export KUBECONFIG=/etc/kubernetes/admin.conf
-     kubectl -n rbd-system get secret rbd-hub-credentials -o 'go-template={{index .data ".dockerconfigjson" | base64decode}}' |
-       kubectl create secret generic rbd-hub-credentials --type=kubernetes.io/dockerconfigjson --from-file=.dockerconfigjson=/dev/stdin
-     kubectl patch serviceaccount default -p '{"imagePullSecrets":[{"name":"rbd-hub-credentials"}]}'`,
-  );
-  await deployApplication(image);
-  const holder = (await lab.holderOf(memberHosts, applicationVip(facts))) ?? '';
-  const outage = await killUnderLoad(facts, holder);
-  console.log(`outage after the loss of ${holder}: console ${outage.console} ms, application ${outage.application} ms`);
-  expect(outage).toEqual({ console: expect.any(Number), application: expect.any(Number) });
-  // The host that is back joins the databases' group by itself.
-  await wholeGroup(facts);
-});
-
 /** What is done to rbd-mq, and the cause that it has to be told as. */
 const faults = {
   'image-pull': '{"containers":[{"name":"rbd-mq","image":"docker.io/lab/missing:1"}]}',
   scheduling: '{"nodeSelector":{"no-host":"has-this"}}',
+  'claim-pending': '{"volumes":[{"name":"more","persistentVolumeClaim":{"claimName":"without-storage"}}]}',
 };
 
 test('the cluster page says what is there now, and why a part of Rainbond is down', async () => {
-  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
   test.setTimeout(10 * 60_000);
   await page.goto(`${planAddress(page)}/cluster`);
   for (const id of ['kubernetes-api', 'etcd-quorum', 'application-entry', 'database', 'rainbond-console'])
@@ -253,24 +239,178 @@ test('the cluster page says what is there now, and why a part of Rainbond is dow
   await page.screenshot({ path: 'screenshots/lab-cluster-en-light.png' });
   await noCause(page);
   for (const [cause, spec] of Object.entries(faults)) {
+    if (cause === 'claim-pending')
+      await lab.apply(
+        stays,
+        `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: without-storage, namespace: rbd-system}
+spec: {storageClassName: missing, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`,
+      );
     await lab.kubectl(
-      'node1',
+      stays,
       `-n rbd-system patch deployment rbd-mq -p '{"spec":{"strategy":{"$patch":"replace","type":"Recreate"},"template":{"spec":${spec}}}}'`,
     );
     const on = Date.now();
     await expect(page.locator(`[data-cause="${cause}"]`).first()).toBeVisible({ timeout: 90_000 });
     console.log(`${cause} told after ${((Date.now() - on) / 1000).toFixed(1)} s`);
-    await lab.kubectl('node1', '-n rbd-system rollout undo deployment rbd-mq');
+    await lab.kubectl(stays, '-n rbd-system rollout undo deployment rbd-mq');
+    await lab.kubectl(stays, '-n rbd-system delete pvc without-storage --ignore-not-found --wait=false');
     await noCause(page);
   }
+});
+
+/** The longest time without writes, ms. */
+async function nothingLost(writer: Writer, of = 'Rainbond’s database'): Promise<number> {
+  await writer.goesOn();
+  const { silentMs, acknowledged, lost } = await writer.stop();
+  console.log(`${of}: ${silentMs} ms without writes, ${acknowledged} acknowledged`);
+  expect(lost).toEqual([]);
+  return silentMs;
+}
+
+/** Console and application are asked meanwhile, and a client commits to the database. All of them go on, and nothing is lost. */
+async function whileUsed(what: string, work: () => Promise<void>): Promise<void> {
+  const writer = await startCommitting(facts, stays);
+  const polling = pollEntry(facts);
+  try {
+    await work();
+    for (const samples of Object.values(polling.samples))
+      await expect.poll(() => samples.slice(-20).every(({ good }) => good), { timeout: 120_000 }).toBe(true);
+  } finally {
+    for (const [name, samples] of Object.entries(await polling.stop()))
+      console.log(`${what}: the ${name} was silent for ${longestSilenceMs(samples)} ms at the longest`);
+    await nothingLost(writer);
+  }
+}
+
+test('the first host loses its power while it holds both addresses; the platform goes on, and loses no transaction', async () => {
+  test.setTimeout(12 * 60_000);
+  // Nodes pulled the image with a login: pods of other namespaces need it as well, even where the image is there.
+  await lab.ssh(
+    stays,
+    `export KUBECONFIG=/etc/kubernetes/admin.conf
+     kubectl -n rbd-system get secret rbd-hub-credentials -o 'go-template={{index .data ".dockerconfigjson" | base64decode}}' |
+       kubectl create secret generic rbd-hub-credentials --type=kubernetes.io/dockerconfigjson --from-file=.dockerconfigjson=/dev/stdin
+     kubectl patch serviceaccount default -p '{"imagePullSecrets":[{"name":"rbd-hub-credentials"}]}'`,
+  );
+  await deployApplication(image);
+  const keepalived = (verb: string) =>
+    Promise.all(['node2', 'node3'].map((name) => lab.ssh(name, `systemctl ${verb} keepalived`)));
+  await keepalived('stop');
+  for (const address of [facts.vip, applicationVip(facts)])
+    await expect.poll(() => lab.holderOf(['node1'], address)).toBe('node1');
+  await keepalived('start');
+  console.log(`${await wholeGroup(facts)} writes for the databases`);
+  const kubeconfig = test.info().outputPath('kubeconfig');
+  await writeFile(kubeconfig, await lab.ssh(stays, 'cat /etc/kubernetes/admin.conf'));
+  const [database, api] = [await startCommitting(facts, stays), await startWriting(kubeconfig, stays)];
+  const outage = await killUnderLoad(facts, 'node1');
+  await expectAsModelled(page, 'web-a', {
+    database: await nothingLost(database),
+    'kubernetes-api': await nothingLost(api, 'the API'),
+    'application-entry': outage.application,
+    'rainbond-console': outage.console,
+  });
+  expect(outage).toEqual({ console: expect.any(Number), application: expect.any(Number) });
+  await pushAndRun(`${image}-later`, 2);
+  expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
+});
+
+test('switched on again, it takes its place in the cluster and among the databases by itself', async () => {
+  test.setTimeout(10 * 60_000);
+  await lab.run('start', 'node1');
+  await wholeGroup(facts);
+  await expect.poll(() => lab.nodes(stays), { timeout: 120_000 }).toEqual(['db-1 Ready', 'web-a Ready', 'web-b Ready']);
+  // An API server asks the etcd of its own host alone.
+  for (const { address } of facts.hosts)
+    await expect.poll(() => lab.apiReady({ ...facts, vip: address }), { timeout: 120_000 }).toBe(true);
+});
+
+test('lost with its disk, it is removed, though it was a gateway and a member of the databases', async () => {
+  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
+  test.setTimeout(12 * 60_000);
+  const [lost] = facts.hosts;
+  await lab.run('down', 'node1');
+  await expect.poll(() => lab.nodes(stays), { timeout: 120_000 }).toContain('web-a NotReady');
+  await reviewRemoval(page, planAddress(page), 'web-a');
+  await page.getByRole('checkbox', { name: /^The host is off for good/ }).check();
+  await expect(page.getByText(/must not start again as it is/)).toBeVisible();
+  // Whether the two others have room for its pods depends on where these had run.
+  const accept = page.getByRole('checkbox', { name: 'I accept the risks that are listed here' });
+  if (await accept.isVisible()) await accept.check();
+  await expect(page.getByRole('button', { name: 'Remove a host…' })).toBeEnabled();
+  await expect(page.getByText(/^MySQL lacks a member afterwards/)).toBeVisible();
+  const serving = (await gatewayPods()).filter((pod) => !pod.endsWith('web-a'));
+  await page.screenshot({ path: 'screenshots/lab-remove-gateway-en-light.png' });
+  await whileUsed('a gateway is removed', async () => {
+    await startRemoval(page, 'real', 'web-a');
+    await endsWell(page, page.getByText('web-a has left the cluster'), 8 * 60_000);
+  });
+  expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready']);
+  expect(await lab.ssh(stays, 'cat /etc/hosts /etc/keepalived/keepalived.conf')).not.toMatch(
+    new RegExp(`${lost?.address}\\b`),
+  );
+  expect(await gateways()).toEqual(['db-1', 'web-b']);
+  // None has started again.
+  expect(serving).toEqual(expect.arrayContaining(await gatewayPods()));
+  await page.goto(`${planAddress(page)}/cluster`);
+  await expect(page.locator('[data-capability="database"]')).toContainText('2 of 3', { timeout: 60_000 });
+});
+
+/** Each with its host. */
+const gatewayPods = async () =>
+  (
+    await lab.kubectl(
+      stays,
+      '-n rbd-system get pods -l name=rbd-gateway --no-headers -o custom-columns=:metadata.name,:spec.nodeName',
+    )
+  )
+    .trim()
+    .split(/\s*\n/)
+    .map((line) => line.replace(/ +/, ' '));
+
+/** As Rainbond's settings have them. */
+const gateways = async () =>
+  (await lab.kubectl(stays, "-n rbd-system get rainbondclusters -o 'jsonpath={..nodesForGateway[*].name}'"))
+    .split(' ')
+    .sort();
+
+test('a machine with another address takes its place, and copies the databases from the others', async () => {
+  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
+  test.setTimeout(25 * 60_000);
+  // As after a week: the logs from which a member catches up have expired.
+  for (const pod of (await lab.kubectl(stays, '-n slipway-database get pods -l app=mysql -o name')).trim().split('\n'))
+    await lab.kubectl(
+      stays,
+      `-n slipway-database exec ${pod} -c keeper -- mysql --no-defaults -S /run/mysqld/mysqld.sock -e 'FLUSH LOCAL BINARY LOGS; PURGE BINARY LOGS BEFORE NOW() + INTERVAL 1 MINUTE'`,
+    );
+  await lab.run('up', 'node4');
+  const address = facts.vip.replace(/\d+$/, '14');
+  await addHost(page, 'web-c', address, ['control plane', 'worker', 'gateway', 'build']);
+  await openStep(page, 'Database');
+  await page.getByRole('checkbox', { name: 'web-c', exact: true }).check();
+  await saved(page);
+  await review(page);
+  await expect(page.getByText(/^Rainbond’s gateways all start again at once/)).toBeVisible();
+  await page.screenshot({ path: 'screenshots/lab-add-gateway-en-light.png' });
+  await whileUsed('a gateway joins', async () => {
+    await install(page);
+    await rainbondRuns(page, 20);
+  });
+  facts = { ...facts, hosts: [...facts.hosts.slice(1), { name: 'web-c', address, port: 22, hostKeys: [] }] };
+  expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready', 'web-c Ready']);
+  await wholeGroup(facts);
+  expect(await gateways()).toEqual(['db-1', 'web-b', 'web-c']);
+  expect(await (await fetch(`http://${address}:7070`)).text()).toContain('rbd-app-ui');
 });
 
 test('all hosts lose their power, and the platform comes back by itself with every transaction', async () => {
   test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
   test.setTimeout(15 * 60_000);
-  const writer = await startCommitting(facts, 'node1');
+  const writer = await startCommitting(facts, stays);
   await writer.goesOn();
-  await withoutPower(memberHosts, async () => expect(await lab.apiReady(facts)).toBe(false));
+  await withoutPower(facts.hosts.map(labName), async () => expect(await lab.apiReady(facts)).toBe(false));
   await nothingLost(writer);
   await wholeGroup(facts);
   await expect(async () => {
@@ -292,13 +432,49 @@ test('another address of the entry reaches all that runs, with the next install'
   await rainbondRuns(page, 8);
   expect(await (await fetch(`http://${address}:7070`)).text()).toContain('rbd-app-ui');
   expect(await askRegion()).toEqual({ host: address, said: expect.stringMatching(/^HTTP\/1\.1 200/) });
+  facts = { ...facts, applicationVip: address };
+});
+
+test('the real operator gets its next release, and replaces every component', async () => {
+  test.skip(process.env.SLIPWAY_E2E_UPGRADE_RAINBOND !== '1', 'asked for by name: see CONTRIBUTING.md');
+  test.setTimeout(25 * 60_000);
+  const plan = planAddress(page);
+  await page.goto(plan);
+  await artifacts(page, { ...facts, bundle: labImages });
+  await page.goto(`${plan}/cluster`);
+  await page.getByRole('link', { name: 'Upgrade Rainbond…' }).click();
+  await expect(page.getByText('Rainbond runs 6.9.3 and gets 6.9.8')).toBeVisible({ timeout: 60_000 });
+  const accept = page.getByRole('checkbox', { name: 'I accept the risks that are listed here' });
+  if (await accept.isVisible()) await accept.check();
+  await expect(page.getByRole('button', { name: 'Upgrade Rainbond…' })).toBeEnabled({ timeout: 60_000 });
+  await whileUsed('Rainbond is upgraded', async () => {
+    await startTyped(page, 'Upgrade Rainbond…', 'real', 'Upgrade real');
+    await endsWell(page, page.getByText('The cluster runs Rainbond 6.9.8'), 20 * 60_000);
+  });
+  await expect.poll(() => releases(stays), { timeout: 60_000 }).toEqual(new Set(['v6.9.8-release']));
+  expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
+});
+
+test('a host that runs leaves the databases’ group in order, and the cluster', async () => {
+  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
+  test.setTimeout(15 * 60_000);
+  await reviewRemoval(page, planAddress(page), 'web-c');
+  await expect(page.getByText(/^MySQL is left with two members/)).toBeVisible();
+  await page.getByRole('checkbox', { name: 'I accept the risks that are listed here' }).check();
+  await expect(page.getByRole('button', { name: 'Remove a host…' })).toBeEnabled();
+  await whileUsed('a host leaves', async () => {
+    await startRemoval(page, 'real', 'web-c');
+    await endsWell(page, page.getByText('web-c has left the cluster'), 12 * 60_000);
+  });
+  expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready']);
+  facts = { ...facts, hosts: facts.hosts.slice(0, 2) };
 });
 
 test('it is taken off again, and Kubernetes stays', async () => {
   test.setTimeout(6 * 60_000);
   const plan = planAddress(page);
   await page.goto(`${plan}/cluster`);
-  await uninstallRainbond(page, 'real');
+  await uninstallRainbond(page, 'real', stays, facts.hosts.length);
 });
 
 test('the page threw no error of its own', () => {

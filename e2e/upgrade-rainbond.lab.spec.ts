@@ -1,18 +1,19 @@
 import { expect, type Page, test } from '@playwright/test';
-import { startPolling } from '../bench/parts/outage';
+import { longestSilenceMs } from '../bench/parts/outage';
 import { type RunningConsole, startConsole } from './console';
 import { field, install, openStep, pageErrors, review } from './journey';
 import { type LabFacts, lab } from './lab';
 import { clusterOfThree, startTyped } from './operations';
 import {
-  application,
   applicationVip,
   bundledImage,
   deployApplication,
   mysql,
   noCause,
   planRainbond,
+  pollEntry,
   rainbondRuns,
+  releases,
   startMysql,
   storageForRainbond,
 } from './rainbond';
@@ -76,15 +77,6 @@ async function start(): Promise<void> {
   await startTyped(page, 'Upgrade Rainbond…', 'lab', 'Upgrade lab');
 }
 
-/** Images of a release that pods of Rainbond run, each once. */
-const releases = async () => {
-  const images = await lab.kubectl(
-    'node1',
-    "-n rbd-system get pods --field-selector status.phase=Running -o 'jsonpath={.items[*].spec.containers[*].image}'",
-  );
-  return new Set(images.split(/\s+/).flatMap((each) => /:(v\d.*-release)$/.exec(each)?.[1] ?? []));
-};
-
 /** Faults of the stand-in, and the cause that each has to be told as; the database's is MySQL's own. */
 const switched = (fault: string) => (state: 'on' | 'off') => lab.rainbond(fault, state);
 const faults: Record<string, (state: 'on' | 'off') => Promise<unknown>> = {
@@ -126,14 +118,7 @@ test('the page says which release comes, that the database needs a backup, and w
 
 test('an upgrade that is cancelled in its middle goes on when it is started again, and the application is reached meanwhile', async () => {
   test.setTimeout(25 * 60_000);
-  const polling = startPolling([
-    {
-      name: 'application',
-      url: `http://${applicationVip(facts)}/`,
-      host: application.host,
-      good: (body) => /^hello from/.test(body),
-    },
-  ]);
+  const polling = pollEntry(facts);
   const began = Date.now();
   await start();
   // The chart is there, and no component has been waited for.
@@ -149,10 +134,7 @@ test('an upgrade that is cancelled in its middle goes on when it is started agai
 
   await start();
   await endsWell(page, page.getByText(`The cluster runs Rainbond ${release}`), 15 * 60_000);
-  const samples = (await polling.stop()).application ?? [];
-  const good = samples.flatMap(({ good, ended }) => (good ? [ended] : []));
-  const answered = [...good, Date.now()].toSorted((a, b) => a - b);
-  const silence = Math.max(...answered.map((at, index) => at - (answered[index - 1] ?? began)));
+  const silence = longestSilenceMs((await polling.stop()).application ?? []);
   console.log(
     `upgraded after ${Math.round((Date.now() - began) / 1000)} s; the application was silent for ${silence} ms`,
   );

@@ -68,3 +68,10 @@ export function outageMs(samples: Sample[], failedAt: number): number | null {
   const back = after.slice(lastBad + 1).map(({ ended }) => ended);
   return back.length === 0 ? null : Math.max(0, Math.min(...back) - failedAt);
 }
+
+/** The longest time without a good answer from the first request until now, ms. */
+export function longestSilenceMs(samples: Sample[]): number {
+  const began = samples.reduce((first, { sent }) => Math.min(first, sent), Date.now());
+  const answered = [...samples.flatMap(({ good, ended }) => (good ? [ended] : [])), Date.now()].sort((a, b) => a - b);
+  return answered.reduce((longest, at, index) => Math.max(longest, at - (answered[index - 1] ?? began)), 0);
+}

@@ -1,0 +1,36 @@
+import { expect, type Page } from '@playwright/test';
+import { assess } from '../lib/plan/availability/assess';
+import { failureOf } from '../lib/plan/availability/failure';
+import { modelOf } from '../lib/plan/availability/model';
+import { atLeast, type CapabilityId } from '../lib/plan/availability/requirement';
+import { planFromYaml } from '../lib/plan/plan-yaml';
+import { planAddress } from './journey';
+
+/**
+ * Holds what clients saw after the loss of a host against what the availability model says of the open plan: what it calls down stayed away,
+ * and all else came back. Seconds are printed side by side, since they depend on the machine.
+ *
+ * @param measured ms without service; null: it never came back
+ */
+export async function expectAsModelled(
+  page: Page,
+  host: string,
+  measured: Partial<Record<CapabilityId, number | null>>,
+): Promise<void> {
+  const answer = await page.request.get(`${planAddress(page).replace('/plans/', '/api/plans/')}/export?format=yaml`);
+  const { plan } = planFromYaml(await answer.text());
+  if (!plan) throw new Error('the exported plan cannot be read');
+  const model = modelOf(plan, {});
+  const lost = model.hosts.flatMap(({ id, name }) => (name === host ? [id] : []));
+  expect(lost).toHaveLength(1);
+  const verdicts = assess(model, failureOf(model, lost, 'lost'));
+  for (const [id, ms] of Object.entries(measured)) {
+    const verdict = verdicts.find(({ capability }) => capability === id);
+    if (!verdict) throw new Error(`the model has no ${id}`);
+    const { state, back } = verdict;
+    console.log(
+      `${id}: ${ms} ms; the model: ${state}${back.kind === 'seconds' ? `, ${back.from} to ${back.to} s` : ''}`,
+    );
+    expect(ms === null, id).toBe(atLeast(state, 'down'));
+  }
+}
