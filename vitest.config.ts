@@ -26,7 +26,8 @@ export default defineConfig({
     globalSetup: [onLab ? 'lab/test-hosts.ts' : 'lib/store/testing-server.ts'],
     // Tests wait a quarter of their time, for servers and deadlines.
     maxWorkers: availableParallelism() + 1,
-    testTimeout: 15_000,
+    // Only what hangs should meet it: some take 17 s on a slow processor.
+    testTimeout: 60_000,
     // The first file to need a database waits for its start.
     hookTimeout: 60_000,
     // They break their hosts and mostly wait for them.

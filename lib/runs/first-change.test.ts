@@ -38,14 +38,17 @@ test('nothing is taken where nothing is to be changed', async () => {
 
 test('it is taken beside the first work, and before anything that it precedes', async () => {
   const { run, order } = await runWith(['apply']);
-  const packages = Promise.withResolvers<void>();
+  // Either may begin first, and neither ends without the other.
+  const [packages, snapshot] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   run.hosts.behaviours.set('packages', { until: packages.promise });
+  run.hosts.behaviours.set('snapshot', { until: snapshot.promise });
   run.hosts.on = (point, _host, what) => {
     if (point === 'start') order.push(what);
+    if (point === 'start' && what === 'packages') snapshot.resolve();
     if (point === 'end' && what === 'snapshot') packages.resolve();
   };
   expect(await run.drive()).toMatchObject({ state: 'succeeded' });
-  expect(order).toEqual(['packages', 'snapshot', 'join', 'proof']);
+  expect([...order.slice(0, 2).sort(), ...order.slice(2)]).toEqual(['packages', 'snapshot', 'join', 'proof']);
 });
 
 test('it finds a slot on a host whose steps all wait for it', async () => {
