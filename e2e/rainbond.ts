@@ -69,7 +69,7 @@ export async function planRainbond(
 }
 
 /** The tutorial's own application, two pods on different hosts behind the gateway: what a reader types is what is tried. */
-export const application = { name: 'hello', host: `hello.${suffix}` };
+const application = { name: 'hello', host: `hello.${suffix}` };
 export const officialImage = 'docker.io/library/busybox:1.35';
 export const bundledImage = 'docker.io/lab/busybox:1.35';
 

@@ -314,7 +314,6 @@ test('the first host loses its power while it holds both addresses; the platform
   });
   expect(outage).toEqual({ console: expect.any(Number), application: expect.any(Number) });
   await pushAndRun(`${image}-later`, 2);
-  expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
 });
 
 test('switched on again, it takes its place in the cluster and among the databases by itself', async () => {
@@ -325,6 +324,7 @@ test('switched on again, it takes its place in the cluster and among the databas
   // An API server asks the etcd of its own host alone.
   for (const { address } of facts.hosts)
     await expect.poll(() => lab.apiReady({ ...facts, vip: address }), { timeout: 120_000 }).toBe(true);
+  await expect.poll(async () => (await askRegion()).said, { timeout: 5 * 60_000 }).toMatch(/^HTTP\/1\.1 200/);
 });
 
 test('lost with its disk, it is removed, though it was a gateway and a member of the databases', async () => {

@@ -166,7 +166,7 @@ const removal = async (gone: boolean, language: 'en' | 'zh' = 'en') => {
   const { plan } = goldenInput(golden);
   const [host] = plan.hosts as [PlanHost];
   const look: Look = {
-    ...{ nodes: { 'node-1': !gone, 'node-2': true }, etcd: {}, alone: ['web/by-hand'] },
+    ...{ nodes: { 'node-1': !gone, 'node-2': true }, etcd: {}, members: {}, alone: ['web/by-hand'] },
     held: (['now', 'never', 'several'] as const).map((why) => ({
       ...{ pod: `web/${why}`, budget: `${why}-budget`, why, healthy: 1, needed: 2 },
     })),
@@ -230,7 +230,7 @@ const upgrade = async (language: 'en' | 'zh' = 'en', change: Partial<UpgradeLook
     ...{ etcd: '3.6.8', containerd: '2.3.6', ill: ['node-9'], strangers: ['by-hand'], atOnce: 2, since: 0 },
     drains: {
       'node-4': {
-        ...{ nodes: {}, etcd: {}, alone: ['web/by-hand'], held, room: { asked: none, free: none } },
+        ...{ nodes: {}, etcd: {}, members: {}, alone: ['web/by-hand'], held, room: { asked: none, free: none } },
         local: [{ pod: 'web/cache', bytes: 1 }],
         volumes: [{ name: 'pvc-1', claim: 'web/data', bytes: 1 }],
       },

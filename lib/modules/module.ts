@@ -35,7 +35,7 @@ export type Chosen<S extends Section, K extends Plan[S]['kind'] = Plan[S]['kind'
 export type Listed<T> = Partial<Record<string, T>>;
 
 /** A member is a pod with the label `app`, Ready while it is in the group, on each node that has `nodeLabel`. */
-export type ServiceGroup = { name: string; namespace: string; app: string; nodeLabel: string };
+type ServiceGroup = { name: string; namespace: string; app: string; nodeLabel: string };
 
 /** Methods, so that a list can hold what is made for one choice only. */
 type Common<C> = {

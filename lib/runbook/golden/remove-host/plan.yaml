@@ -1,14 +1,14 @@
-schemaVersion: 1
+schemaVersion: 3
 name: remove-host
 hosts:
-  - {name: node-1, address: 10.0.0.11, roles: [control-plane, etcd, worker, gateway, build]}
-  - {name: node-2, address: 10.0.0.12, roles: [control-plane, etcd, worker, gateway, build]}
-  - {name: node-3, address: 10.0.0.13, roles: [control-plane, etcd, worker, gateway]}
+  - {name: node-1, address: 10.0.0.11, roles: [control-plane, etcd, worker, gateway, build, mysql]}
+  - {name: node-2, address: 10.0.0.12, roles: [control-plane, etcd, worker, gateway, build, mysql]}
+  - {name: node-3, address: 10.0.0.13, roles: [control-plane, etcd, worker, gateway, mysql]}
 entry:
   api: {kind: keepalived, address: 10.0.0.100, virtualRouterId: 88}
   application: {kind: keepalived, address: 10.0.0.101, virtualRouterId: 89}
 storage: {kind: storage-class, name: shared}
-database: {kind: external, host: 10.0.0.51, user: rainbond, credential: mysql}
+database: {kind: mysql-group}
 rainbond:
   kind: 6.x
   replicas: 3
