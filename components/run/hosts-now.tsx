@@ -49,7 +49,7 @@ export const HostsNow = memo(function HostsNow({ view, children }: { view: RunVi
           </li>
         ))}
       </ul>
-      {!view.unwatched && <ClusterFacts cluster={view.cluster} />}
+      {(view.cluster || !view.unwatched) && <ClusterFacts cluster={view.cluster} />}
     </Panel>
   );
 });
