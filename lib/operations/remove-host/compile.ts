@@ -99,7 +99,7 @@ export function compileRemoval(removal: Removal): Runbook {
   const gateway = entry.context.gateways[0]?.address ?? '';
   for (const other of others.filter((each) => isReachedBySsh(plan, each)))
     remaining.push(step({ ...forgetNames(host, other, gateway), needs: removed }));
-  const rainbond = tellRainbond(after, host, runner);
+  const rainbond = tellRainbond(after, host, runner, away);
   if (rainbond) remaining.push(step({ ...rainbond, needs: removed }));
   steps.push(...remaining);
 

@@ -4,6 +4,7 @@
 : "${node?that has left}"
 : "${member?its etcd as Rainbond 5.17 knows it, or nothing}"
 : "${gateways?how many are left}"
+: "${answering?how many of their hosts answer}"
 : "${kept?annotation by which the next install knows what to take back}"
 
 forgotten() {
@@ -16,8 +17,8 @@ forgotten() {
 gateways_serve() {
   local pods
   pods=$(kubectl -n "$namespace" get pods -l name=rbd-gateway -o 'jsonpath={range .items[*]}{.spec.nodeName}={.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 3
-  [ "$(grep -c . <<< "$pods") $(sort -u <<< "$pods" | grep -c '=True$')" = "$gateways $gateways" ] ||
-    { echo "needed one ready gateway on each of $gateways hosts, found: $(paste -sd ' ' <<< "$pods")"; return 1; }
+  [[ $(grep -c . <<< "$pods") -le $gateways && $(sort -u <<< "$pods" | grep -c '=True$') -ge $answering ]] ||
+    { echo "needed one ready gateway on each of $answering hosts, found: $(paste -sd ' ' <<< "$pods")"; return 1; }
 }
 # Pods of the gateway list their hosts, and the operator would replace them for a shorter list: up to 6.9.5 all at once, and on full hosts other
 # pods take their places. It prefers the component's own list, in which a host that is gone does no harm.

@@ -23,10 +23,12 @@ const run = (script: string) =>
   });
 
 describe('Rainbond', () => {
-  const parameters = { namespace: 'rbd-system', node: 'node-3', member: '10.0.0.13:2379', gateways: 2, kept: 'a/kept' };
-  const call = (name: string, kubectl: string) => {
+  const parameters = { namespace: 'rbd-system', node: 'node-3', member: '10.0.0.13:2379', kept: 'a/kept' };
+  const call = (name: string, kubectl: string, answering = 2) => {
     program('kubectl', kubectl);
-    return run(`${scriptFile('lib/operations/remove-host/rainbond.sh', parameters)}\n${name}`);
+    return run(
+      `${scriptFile('lib/operations/remove-host/rainbond.sh', { ...parameters, gateways: 2, answering })}\n${name}`,
+    );
   };
 
   test.each([
@@ -44,6 +46,10 @@ describe('Rainbond', () => {
     ['node-1=True node-2=True node-2=False', 1],
   ])('with gateways %s serves on two hosts: %i', (pods, status) => {
     expect(call('gateways_serve', `printf '%s\\n' ${pods}`).status).toBe(status);
+  });
+
+  test('waits for no gateway on another host that is away', () => {
+    expect(call('gateways_serve', `printf '%s\\n' node-1=True node-2=False`, 1).status).toBe(0);
   });
 
   test('keeps the hosts that its gateways list now, unless their owner has given them a list', () => {

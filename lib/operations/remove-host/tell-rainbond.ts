@@ -12,8 +12,14 @@ import { scriptFile } from '@/lib/text/script-file';
  * Null where Rainbond never knew the host.
  *
  * @param after the plan without the host
+ * @param away other hosts that don't answer now
  */
-export function tellRainbond(after: Plan, host: PlanHost, runner: PlanHost): Omit<StepDraft, 'needs'> | null {
+export function tellRainbond(
+  after: Plan,
+  host: PlanHost,
+  runner: PlanHost,
+  away: string[],
+): Omit<StepDraft, 'needs'> | null {
   const { rainbond, etcd } = after;
   const asked = rainbond.kind === '5.17' && etcd.kind === 'kubernetes' && host.roles.includes('control-plane');
   const known = ['gateway', 'build'].some((role) => (host.roles as string[]).includes(role));
@@ -41,6 +47,7 @@ export function tellRainbond(after: Plan, host: PlanHost, runner: PlanHost): Omi
   const look = scriptFile('lib/operations/remove-host/rainbond.sh', {
     ...{ namespace, node: host.name, member, kept: keptGateways },
     gateways: spec.nodesForGateway.length,
+    answering: spec.nodesForGateway.filter(({ name }) => !away.includes(name)).length,
   });
   return {
     action: 'remove-from-rainbond',
