@@ -21,20 +21,29 @@ probes_run() {
 }
 wait_for 120 'a probe on every node' probes_run
 pods=$(kubectl -n slipway-verify get pods -l app=probe -o 'jsonpath={range .items[*]}{.metadata.name} {.status.podIP} {.spec.nodeName}{"\n"}{end}')
-reach() { # POD TARGET: prints the name of the node that answered; other pods ask at the same time, so more than once
-  # shellcheck disable=SC2016 # for the shell of the pod
-  kubectl -n slipway-verify exec "$1" -- sh -c 'i=0; while [ $i -lt 40 ]; do got=$(nc -w 2 "$0" 8080 < /dev/null 2>/dev/null); [ -n "$got" ] && { echo "$got"; exit 0; }; i=$((i + 1)); sleep 0.25; done; exit 1' "$2"
+reach() { # POD TARGET: $got is the name of the node that answered; other pods ask at the same time, so more than once
+  local status
+  for _ in 1 2 3; do
+    status=0
+    # shellcheck disable=SC2016 # for the shell of the pod
+    got=$(kubectl -n slipway-verify exec "$1" -- sh -c 'i=0; while [ $i -lt 40 ]; do got=$(nc -w 2 "$0" 8080 < /dev/null 2>/dev/null); [ -n "$got" ] && { echo "$got"; exit 0; }; i=$((i + 1)); sleep 0.25; done; exit 7' "$2" </dev/null) || status=$?
+    # anything else is kubectl's own: its connection breaks when the API's address moves, which says nothing of the pod network
+    case $status in 0) return 0 ;; 7) return 1 ;; esac
+    sleep 2
+  done
+  echo "The API did not let a command run in pod $1, so that the pod network was not tried" >&2
+  exit 1
 }
 pairs=0
 while read -r pod _ node; do
   while read -r _ address other; do
     [ "$other" != "$node" ] || continue
-    got=$(reach "$pod" "$address" </dev/null) || { echo "A pod on $node does not reach the pod on $other ($address)" >&2; exit 1; }
+    reach "$pod" "$address" || { echo "A pod on $node does not reach the pod on $other ($address)" >&2; exit 1; }
     [ "$got" = "$other" ] || { echo "A pod on $node asked $address on $other, but $got answered" >&2; exit 1; }
     echo "pod on $node -> pod on $other ($address)"
     pairs=$((pairs + 1))
   done <<< "$pods"
-  got=$(reach "$pod" "$service" </dev/null) || { echo "A pod on $node does not reach the Service $service" >&2; exit 1; }
+  reach "$pod" "$service" || { echo "A pod on $node does not reach the Service $service" >&2; exit 1; }
   echo "pod on $node -> Service $service ($got)"
 done <<< "$pods"
 [ "$(printf '%s\n' "$pods" | wc -l)" -ge "$count" ] || { echo 'There was not a probe on every node' >&2; exit 1; }
