@@ -4,40 +4,53 @@
 . lib/modules/distribution/kubeadm/member.sh
 . lib/modules/distribution/kubeadm/kubeadm.sh
 
-config=/run/slipway/join-etcd/kubeadm.yaml
+config=/run/slipway/join-etcd/kubeadm.yaml said=/run/slipway/join-etcd/said
 start_manifests() { mkdir -p /etc/kubernetes/manifests; mv /var/lib/slipway/manifests/*.yaml /etc/kubernetes/manifests/ 2>/dev/null || true; }
-member=$(my_member) || { echo 'No other control plane answers for etcd, so nothing is changed' >&2; exit 1; }
-case $member in
-  '') ;;
-  *' voter started '*)
-    if [ ! -d "$data/member" ] && [ -d "$data.slipway/member" ]; then
-      mkdir -p "$data"
-      mv "$data.slipway/member" "$data/"
-      kubeadm join phase etcd-join --config $config 2>&1 | uncoloured
-    fi
-    if [ -d "$data/member" ]; then
-      echo 'The etcd member of this host votes already'
-      start_manifests
-      systemctl start kubelet
-      exit 0
-    fi
-    echo "etcd knows this host from before it was installed anew: its data is gone from $data" ;;
-esac
-if [ -n "$member" ]; then
-  id=${member%% *}
-  echo "Removing the old etcd member of this host: $member"
-  rm -f /etc/kubernetes/manifests/etcd.yaml
-  for peer in $peers; do
-    if etcd_ask "$peer" cluster/member/remove "{\"ID\":\"$id\"}" >/dev/null; then removed=1; break; fi
-  done
-  [ "${removed:-}" = 1 ] || { echo "No control plane removed it: etcd refuses while too few of its other members are healthy. Start those first" >&2; exit 1; }
-  # a container of the failed attempt may still write there
-  for container in $(ctr -n k8s.io containers ls -q 'labels."io.kubernetes.container.name"==etcd' 2>/dev/null); do
-    ctr -n k8s.io tasks kill -s KILL "$container" >/dev/null 2>&1 || true
-  done
-  rm -rf "${data:?}/member"
-fi
-rm -rf "$data.slipway"
-# the API server takes as long to start as etcd to join: it asks for etcd again until it is there
-start_manifests
+# Ends the script where the member votes already.
+make_way() {
+  local member removed
+  member=$(my_member) || { echo 'No other control plane answers for etcd, so nothing is changed' >&2; exit 1; }
+  case $member in
+    '') ;;
+    *' voter started '*)
+      if [ ! -d "$data/member" ] && [ -d "$data.slipway/member" ]; then
+        mkdir -p "$data"
+        mv "$data.slipway/member" "$data/"
+        kubeadm join phase etcd-join --config $config 2>&1 | uncoloured
+      fi
+      if [ -d "$data/member" ]; then
+        echo 'The etcd member of this host votes already'
+        start_manifests
+        systemctl start kubelet
+        exit 0
+      fi
+      echo "etcd knows this host from before it was installed anew: its data is gone from $data" ;;
+  esac
+  if [ -n "$member" ]; then
+    id=${member%% *}
+    echo "Removing the old etcd member of this host: $member"
+    rm -f /etc/kubernetes/manifests/etcd.yaml
+    for peer in $peers; do
+      if etcd_ask "$peer" cluster/member/remove "{\"ID\":\"$id\"}" >/dev/null; then removed=1; break; fi
+    done
+    [ "${removed:-}" = 1 ] || { echo "No control plane removed it: etcd refuses while too few of its other members are healthy. Start those first" >&2; exit 1; }
+    # a container of the failed attempt may still write there
+    for container in $(ctr -n k8s.io containers ls -q 'labels."io.kubernetes.container.name"==etcd' 2>/dev/null); do
+      ctr -n k8s.io tasks kill -s KILL "$container" >/dev/null 2>&1 || true
+    done
+    rm -rf "${data:?}/member"
+  fi
+  rm -rf "$data.slipway"
+  # the API server takes as long to start as etcd to join: it asks for etcd again until it is there
+  start_manifests
+}
+# kubeadm gives etcd two seconds to promote the member, once. A busy etcd takes longer, and may have done it all the same.
+for _ in 1 2; do
+  make_way
+  if kubeadm join phase etcd-join --config $config 2>&1 | uncoloured | tee $said; then exit 0; fi
+  grep -q 'error.*: context deadline exceeded$' $said || exit 1
+  echo 'etcd answered too late for kubeadm: looking again in 10 s'
+  sleep 10
+done
+make_way
 kubeadm join phase etcd-join --config $config 2>&1 | uncoloured

@@ -13,17 +13,25 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-/** Joins node-2's etcd where the others know this member of it; what was asked of etcd and kubeadm, in order. */
-function joined(member: string): { exitCode: number | null; said: string; asked: string[] } {
+const members = (member: string) =>
+  `{"members":[{"ID":"11","name":"node-1","peerURLs":["https://10.0.0.11:2380"]}${member && `,${member}`}]}`;
+
+/**
+ * Joins node-2's etcd where the others know this member of it; what was asked of etcd and kubeadm, in order.
+ * @param then what kubeadm does besides
+ */
+function joined(member: string, then = ''): { exitCode: number | null; said: string; asked: string[] } {
   const log = join(root, 'asked');
   writeFileSync(log, '');
-  const list = `{"members":[{"ID":"11","name":"node-1","peerURLs":["https://10.0.0.11:2380"]}${member && `,${member}`}]}`;
+  writeFileSync(join(root, 'members'), members(member));
+  mkdirSync(join(root, 'run/slipway/join-etcd'), { recursive: true });
   const curl = `case "$*" in
-  *member/list*) echo '${list}' ;;
+  *member/list*) cat ${root}/members ;;
   *member/remove*) echo "remove $(grep -o 'ID":"[0-9]*' <<< "$*" | tail -c 3)" >> ${log}; echo '{}' ;;
 esac`;
-  const script = act.replaceAll(/(?<![\w/])\/(etc\/kubernetes|var\/lib)/g, `${root}/$1`);
-  const programs = { curl, kubeadm: `echo "kubeadm $3" >> ${log}`, systemctl: 'true', ctr: 'true' };
+  const script = act.replaceAll(/(?<![\w/])\/(etc\/kubernetes|var\/lib|run\/slipway)/g, `${root}/$1`);
+  const kubeadm = `echo "kubeadm $3" >> ${log}\n${then}`;
+  const programs = { curl, kubeadm, systemctl: 'true', ctr: 'true', sleep: 'true' };
   const { exitCode, said } = runWith(programs, script);
   const asked = runWith({}, `cat ${log}`).said.trim().split('\n');
   return { exitCode, said, asked };
@@ -49,6 +57,27 @@ test('data that was put aside comes back when the member turns out to vote', () 
   mkdirSync(join(root, 'var/lib/etcd.slipway/member'), { recursive: true });
   expect(joined(old)).toMatchObject({ exitCode: 0, asked: ['kubeadm etcd-join'] });
   expect(existsSync(data())).toBe(true);
+});
+
+/** kubeadm's first call leaves this member and its data, and hears from etcd too late. */
+const lateOnce = (member: string) => `[ ! -e ${root}/late ] || exit 0
+touch ${root}/late; mkdir -p ${data()}; echo '${members(member)}' > ${root}/members
+${tooLate}`;
+const tooLate = `echo 'error: error execution phase etcd-join: error creating local etcd static pod manifest file: context deadline exceeded' >&2; exit 1`;
+
+test('a member whose promotion was answered too late stays, as it votes', () => {
+  expect(joined('', lateOnce(old))).toMatchObject({ exitCode: 0, asked: ['kubeadm etcd-join'] });
+  expect(existsSync(data())).toBe(true);
+});
+
+test('a member that etcd was too busy to promote joins anew', () => {
+  const asked = ['kubeadm etcd-join', 'remove 22', 'kubeadm etcd-join'];
+  expect(joined('', lateOnce(old.replace('}', ',"isLearner":true}')))).toMatchObject({ exitCode: 0, asked });
+});
+
+test('an etcd that stays too slow ends the join after three calls, another error after one', () => {
+  expect(joined('', tooLate)).toMatchObject({ exitCode: 1, asked: Array(3).fill('kubeadm etcd-join') });
+  expect(joined('', 'echo "error: no token" >&2; exit 1')).toMatchObject({ exitCode: 1, asked: ['kubeadm etcd-join'] });
 });
 
 test('a worker that was installed anew waits until Kubernetes gives its name free', () => {

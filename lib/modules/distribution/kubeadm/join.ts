@@ -93,7 +93,7 @@ wait_for 120 'the vote of the etcd member of ${host.name}' etcd_votes ${host.add
 wait_for 180 'the API server of ${host.name}' api_ready ${own}
 etcd_votes ${host.address}
 api_ready ${own}`,
-    deadlineSeconds: { act: 300, verify: 320 },
+    deadlineSeconds: { act: 600, verify: 320 },
     estimateSeconds: 12,
   });
 }
