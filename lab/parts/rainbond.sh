@@ -100,5 +100,10 @@ shared_storage() {
       die "$n cannot import $archive"
   done
   [ -n "$at" ] || die 'no host that is up has /etc/kubernetes/admin.conf'
-  ssh_to root "$at" 'PATH=$PATH:/usr/local/bin KUBECONFIG=/etc/kubernetes/admin.conf; export KUBECONFIG; kubectl apply -f - && kubectl -n lab-shared-storage rollout status deploy/provisioner --timeout=120s' < "$here/rainbond/shared-storage.yaml"
+  # beside an install the API pauses while control planes join, and pods start only once it has brought their network
+  while [ "$SECONDS" -lt 900 ]; do
+    ssh_to root "$at" 'PATH=$PATH:/usr/local/bin KUBECONFIG=/etc/kubernetes/admin.conf; export KUBECONFIG; kubectl apply -f - && kubectl -n lab-shared-storage rollout status deploy/provisioner --timeout=30s' < "$here/rainbond/shared-storage.yaml" && return
+    sleep 5
+  done
+  die 'the provisioner of lab-shared does not come up, see above'
 }
