@@ -1,5 +1,6 @@
 import { GrowingArray } from '@/lib/realtime/growing-array';
-import { type FrameScheduler, type LogStore, nextFrame } from '@/lib/realtime/log-store';
+import type { LogStore } from '@/lib/realtime/log-store';
+import { type FrameScheduler, nextFrame } from '@/lib/realtime/pace';
 
 /** null means all. `text` is a plain string, found without regard to case; it marks lines and hides none. */
 export type LogFilter = { host: string | null; step: string | null; text: string };

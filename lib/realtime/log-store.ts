@@ -1,5 +1,6 @@
 import { GrowingArray } from '@/lib/realtime/growing-array';
 import { type Tone, toneOf, tones } from '@/lib/realtime/line-tone';
+import { type FrameScheduler, paced } from '@/lib/realtime/pace';
 import type { LogBatch, LogLine } from '@/lib/realtime/protocol';
 
 export type AppendResult =
@@ -8,15 +9,6 @@ export type AppendResult =
   | { kind: 'known' }
   /** It starts after the next expected line; nothing was taken. Ask for everything after `after`. */
   | { kind: 'gap'; after: number };
-
-/** Calls back before the next picture is drawn, or a little later in a tab that draws none. */
-export type FrameScheduler = (callback: () => void) => void;
-
-export const nextFrame: FrameScheduler = (callback) => {
-  // A hidden tab gets no animation frames; its log must go on and its batches must be acknowledged.
-  if (typeof document === 'undefined' || document.hidden) setTimeout(callback, 100);
-  else requestAnimationFrame(callback);
-};
 
 /** Names to small numbers and back. */
 class Interned {
@@ -59,7 +51,7 @@ export class LogStore {
   private readonly listeners = new Set<() => void>();
   private notifying = false;
 
-  constructor(private readonly schedule: FrameScheduler = nextFrame) {}
+  constructor(private readonly schedule: FrameScheduler = paced) {}
 
   /** 0 while empty. */
   get lastSeq(): number {

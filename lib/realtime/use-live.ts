@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react';
 import type { PlanFeedOptions } from './client';
 import type { Connection } from './feed';
+import { paced } from './pace';
 
 /**
  * What a plan has that pages follow, as it is now, and the state of the stream.
@@ -17,6 +18,9 @@ export function useLive<View, Initial>(
 ): { view: View | Initial; connection: Connection } {
   const [view, setView] = useState<View | Initial>(initial);
   const [connection, setConnection] = useState<Connection>({ kind: 'connecting' });
-  useEffect(() => open({ planId, onView: (next) => setView(() => next), onConnection: setConnection }), [open, planId]);
+  useEffect(
+    () => open({ planId, onView: (next) => paced(() => setView(() => next)), onConnection: setConnection }),
+    [open, planId],
+  );
   return { view, connection };
 }

@@ -1,0 +1,66 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { pacer } from './pace';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.restoreAllMocks().useRealTimers());
+
+/** A page whose pictures take so long, and that is told something new every 100 ms for half a minute. */
+function live(pictureMs: number, pressing = false) {
+  let spent = 0;
+  const now = performance.now.bind(performance);
+  vi.spyOn(performance, 'now').mockImplementation(() => now() + spent);
+  let pictures = 0;
+  const { paced, wake } = pacer(
+    (picture) => setTimeout(picture, 16),
+    (changes) => {
+      changes();
+      pictures++;
+      spent += pictureMs;
+    },
+  );
+  const shown: number[] = [];
+  let latestMs = 0;
+  for (let news = 0; news < 300; news++) {
+    const told = Date.now();
+    if (pressing) wake();
+    paced(() => {
+      shown.push(news);
+      latestMs = Math.max(latestMs, Date.now() - told);
+    });
+    vi.advanceTimersByTime(100);
+  }
+  vi.runAllTimers();
+  expect(shown).toEqual(Array.from({ length: 300 }, (_none, news) => news));
+  return { pictures, latestMs };
+}
+
+test('a quick page draws each change with its next picture', () => {
+  expect(live(10)).toEqual({ pictures: 300, latestMs: 16 });
+});
+
+test('a slow page draws everything in its order, in under a tenth of its time', () => {
+  expect(live(100).pictures * 100).toBeLessThan(3_000);
+});
+
+test('however slow it is, a change waits about three seconds at most', () => {
+  expect(live(2_000).latestMs).toBeLessThan(3_100);
+});
+
+test('a slow page doesn’t rest while a person uses it', () => {
+  expect(live(100, true)).toEqual({ pictures: 300, latestMs: 16 });
+});
+
+test('a change that fails holds up no later one', () => {
+  const { paced } = pacer(
+    (picture) => setTimeout(picture, 16),
+    (changes) => changes(),
+  );
+  paced(() => {
+    throw new Error('broken');
+  });
+  expect(() => vi.runAllTimers()).toThrow('broken');
+  const later = vi.fn();
+  paced(later);
+  vi.runAllTimers();
+  expect(later).toHaveBeenCalledOnce();
+});
