@@ -24,7 +24,8 @@ state_of() {
 ssh_to() { # USER ADDRESS [COMMAND...]
   local user=$1 to=$2
   shift 2
-  ssh -i "$dir/keys/id" -o BatchMode=yes -o ConnectTimeout=5 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR "$user@$to" "$@"
+  # OpenSSH's first choice, which withstands quantum computers, takes ten times the processor time of all the rest
+  ssh -i "$dir/keys/id" -o KexAlgorithms=curve25519-sha256 -o BatchMode=yes -o ConnectTimeout=5 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR "$user@$to" "$@"
 }
 
 # The disk. /usr, nine tenths of it, is an overlay over the base (mounted by nspawn, so that it goes away with the host);
@@ -51,7 +52,23 @@ make_disk() {
     install -m 600 "$dir/keys/id.pub" "$home/.ssh/authorized_keys"
     chown -R --reference="$home" "$home/.ssh"
   done
+  share_processors "$new"
   mv "$new" "$r"
+}
+
+# Real hosts have processors of their own. These save the time of those that all share, and change nothing that the product sees.
+share_processors() { # ROOT
+  local part
+  install -d "$1"/etc/systemd/{system,logind}.conf.d "$1/etc/lab/patches"
+  # memory for time: kubectl takes a third less. overrides/kubeadm.yaml tells the static pods
+  printf '[Manager]\nDefaultEnvironment=GOGC=300\n' > "$1/etc/systemd/system.conf.d/lab.conf"
+  echo 'SetEnv GOGC=300' > "$1/etc/ssh/sshd_config.d/go.conf"
+  # or every lab ssh after a pause starts a user's systemd
+  printf '[Login]\nUserStopDelaySec=infinity\n' > "$1/etc/systemd/logind.conf.d/lab.conf"
+  # kubelet would ask each of them every second
+  for part in etcd kube-apiserver kube-scheduler; do
+    echo "spec: {containers: [{name: $part, readinessProbe: {periodSeconds: 5}}]}" > "$1/etc/lab/patches/$part.yaml"
+  done
 }
 
 # Each host needs its own cgroup in every hierarchy: without it all kubelets share one /kubepods and delete each other's pods.

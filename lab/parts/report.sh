@@ -17,7 +17,7 @@ status() {
 override_kubeadm() {
   if on_cgroup_v2; then
     # without what cgroup v1 needs
-    awk 'BEGIN {RS = "---\n"} !/SystemVerification/ {printf "%s%s", between, $0; between = RS}' "$here/overrides/kubeadm.yaml" | grep -v '^failCgroupV1:'
+    grep -v -e SystemVerification -e '^failCgroupV1:' "$here/overrides/kubeadm.yaml"
   else
     cat "$here/overrides/kubeadm.yaml"
   fi
