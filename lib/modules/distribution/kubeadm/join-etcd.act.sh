@@ -5,6 +5,7 @@
 . lib/modules/distribution/kubeadm/kubeadm.sh
 
 config=/run/slipway/join-etcd/kubeadm.yaml said=/run/slipway/join-etcd/said
+trap 'rm -f $said' EXIT
 start_manifests() { mkdir -p /etc/kubernetes/manifests; mv /var/lib/slipway/manifests/*.yaml /etc/kubernetes/manifests/ 2>/dev/null || true; }
 # Ends the script where the member votes already.
 make_way() {

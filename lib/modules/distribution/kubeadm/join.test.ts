@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -33,6 +33,7 @@ esac`;
   const kubeadm = `echo "kubeadm $3" >> ${log}\n${then}`;
   const programs = { curl, kubeadm, systemctl: 'true', ctr: 'true', sleep: 'true' };
   const { exitCode, said } = runWith(programs, script);
+  expect(readdirSync(join(root, 'run/slipway/join-etcd'))).toEqual([]);
   const asked = runWith({}, `cat ${log}`).said.trim().split('\n');
   return { exitCode, said, asked };
 }
@@ -97,6 +98,7 @@ esac`;
   const { exitCode, said } = runWith(programs, script);
   expect(said).toContain('still takes the node of that name for Ready');
   expect(exitCode).toBe(0);
+  expect(readdirSync(join(root, 'run/slipway/join-worker'))).toEqual([]);
   // Another failure ends the step at once.
   rmSync(join(root, 'resets'));
   rmSync(join(root, 'var/lib/slipway/stamps'), { recursive: true });
