@@ -6,6 +6,7 @@
 . lib/runbook/wait-for.sh
 . lib/runbook/kubernetes/api-ready.sh
 . lib/runbook/kubernetes/etcd.sh
+. lib/runbook/kubernetes/processes.sh
 . lib/modules/distribution/kubeadm/kubeadm.sh
 
 manifests=/etc/kubernetes/manifests
@@ -17,13 +18,13 @@ well() { # the other control planes, which carry the cluster while this one star
     [ ! -f $manifests/etcd.yaml ] || etcd_votes "$address" || return 1
   done
 }
-process() { ss -ltnpH "sport = :$1" | grep -o 'pid=[0-9]*' | cut -d= -f2 | sort -u; } # PORT
-declare -A ports=([kube-apiserver]=6443 [kube-controller-manager]=10257 [kube-scheduler]=10259) before=()
-[ ! -f $manifests/etcd.yaml ] || ports[etcd]=2379
+components=(kube-apiserver kube-controller-manager kube-scheduler)
+[ ! -f $manifests/etcd.yaml ] || components+=(etcd)
+declare -A before=()
 all_listen() { # and none is a process of before
   local component is
-  for component in "${!ports[@]}"; do
-    is=$(process "${ports[$component]}") || { echo "$component has not started yet"; return 1; }
+  for component in "${components[@]}"; do
+    is=$(processes "$component") || { echo "$component has not started yet"; return 1; }
     [ "$is" != "${before[$component]:-}" ] || { echo "$component has not stopped yet"; return 1; }
   done
 }
@@ -41,7 +42,7 @@ echo "The certificates of before are kept in $kept"
 kubeadm certs renew all 2>&1 | uncoloured
 root_kubeconfig
 
-for component in "${!ports[@]}"; do before[$component]=$(process "${ports[$component]}") || true; done
+for component in "${components[@]}"; do before[$component]=$(processes "$component") || true; done
 xargs -r kill <<< "${before[*]}" || true
 # Requests end within moments. Watches, and what it wants to tell an etcd that has stopped, would keep the API server for up to a minute.
 server=${before[kube-apiserver]}

@@ -3,6 +3,7 @@
 # certificate doesn't start, and one that hasn't reached the API since it started replaces no static pod: so the components themselves are ended, and it starts them again.
 : "${node?name of the Node that this host is}"
 . lib/operations/renew-certificates/all-valid.sh
+. lib/runbook/kubernetes/processes.sh
 . lib/modules/distribution/kubeadm/kubeadm.sh
 
 kept=/var/lib/slipway/certificates/$(date -u +%Y%m%dT%H%M%SZ)
@@ -22,7 +23,7 @@ fi
 components=
 if ! all_valid; then
   kubeadm certs renew all 2>&1 | uncoloured
-  components=$(ss -ltnpH '( sport = :2379 or sport = :6443 or sport = :10257 or sport = :10259 )' | { grep -o 'pid=[0-9]*' || true; } | cut -d= -f2 | sort -u)
+  components=$(processes etcd kube-apiserver kube-controller-manager kube-scheduler) || true
 fi
 systemctl start containerd
 systemctl restart kubelet

@@ -12,6 +12,6 @@ systemctl start containerd kubelet
 # A kubelet that hasn't reached the API since it started, such as after a loss of power, stops nothing; and it doesn't start again what has no manifest.
 if ! wait_for 90 'the kubelet to stop API server and etcd' silent; then
   echo 'The kubelet does not stop them without an API: they are ended'
-  ss -ltnpH '( sport = :6443 or sport = :2379 or sport = :2380 )' | { grep -o 'pid=[0-9]*' || true; } | cut -d= -f2 | sort -u | xargs -r kill
+  { processes kube-apiserver etcd || true; } | xargs -r kill
   wait_for 150 'API server and etcd to stop' silent
 fi

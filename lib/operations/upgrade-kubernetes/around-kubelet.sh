@@ -4,8 +4,9 @@
 : "${own?address of this host}"
 . lib/operations/upgrade-kubernetes/gate.sh
 . lib/operations/upgrade-kubernetes/addresses-away.sh
+. lib/runbook/kubernetes/processes.sh
 
-api_process() { ss -ltnpH 'sport = :6443' | grep -o 'pid=[0-9]*' | sort -u || true; }
+api_process() { processes kube-apiserver || true; }
 before_kubelet() {
   wait_for 300 'the other control planes' gate
   addresses_away
