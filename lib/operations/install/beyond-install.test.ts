@@ -7,12 +7,11 @@ import { withRelease } from '../upgrade-rainbond/releases';
 import { beyondInstall } from './beyond-install';
 
 const known = vi.hoisted(() => ({
-  installed: null as object | null,
+  installed: null as { plan: Plan } | null,
   /** What the API answers at `/version`, and the images that Rainbond runs; an error for a cluster that doesn't answer. */
   version: 'v1.36.3' as string | Error,
   images: [] as string[],
 }));
-vi.mock('@/lib/cluster/installed', () => ({ installedOf: async () => known.installed }));
 vi.mock('@/lib/cluster/open-reader', () => ({
   askCluster: async (_planId: string, work: (api: object) => Promise<unknown>) => {
     if (known.version instanceof Error) throw known.version;
@@ -39,10 +38,12 @@ const newer = samplePlan((made) => {
 });
 const silent = new HostError('timeout', { host: 'node-1' });
 
+const beyond = (wanted: Plan) => beyondInstall('p', known.installed?.plan ?? null, wanted);
+
 beforeEach(() => Object.assign(known, { installed: { plan }, version: 'v1.36.3', images: [] }));
 
 test('a cluster that runs another version than its plan is upgraded, not installed', async () => {
-  expect(await beyondInstall('p', newer)).toEqual({
+  expect(await beyond(newer)).toEqual({
     code: 'upgrade',
     values: { found: 'v1.36.3', wanted: 'v1.37.3' },
   });
@@ -50,32 +51,32 @@ test('a cluster that runs another version than its plan is upgraded, not install
 
 test('nothing is asked while the plan has the versions of the install, or none was made', async () => {
   known.version = new Error('asked');
-  expect(await beyondInstall('p', plan)).toBeNull();
+  expect(await beyond(plan)).toBeNull();
   known.installed = null;
-  expect(await beyondInstall('p', newer)).toBeNull();
+  expect(await beyond(newer)).toBeNull();
 });
 
 test('a cluster that was upgraded by hand, or is gone, stops no install', async () => {
   known.version = 'v1.37.3';
-  expect(await beyondInstall('p', newer)).toBeNull();
+  expect(await beyond(newer)).toBeNull();
   known.version = silent;
-  expect(await beyondInstall('p', newer)).toBeNull();
+  expect(await beyond(newer)).toBeNull();
 });
 
 test('the address by which every kubelet knows the API stays', async () => {
   const moved = samplePlan((each) => {
     each.entry.api = { ...(plan.entry.api as Vip), address: '10.0.0.109' };
   });
-  expect(await beyondInstall('p', moved)).toEqual({
+  expect(await beyond(moved)).toEqual({
     code: 'api-address',
     values: { found: (plan.entry.api as Vip).address, wanted: '10.0.0.109' },
   });
   const own = samplePlan((each) => {
     each.entry.api = { kind: 'host' };
   });
-  expect((await beyondInstall('p', own))?.values.wanted).toBe(plan.hosts[0]?.address);
+  expect((await beyond(own))?.values.wanted).toBe(plan.hosts[0]?.address);
   known.version = silent;
-  expect(await beyondInstall('p', moved)).toBeNull();
+  expect(await beyond(moved)).toBeNull();
 });
 
 const on = (release: string): Plan => withRelease(samplePlan(withRainbond), release);
@@ -85,7 +86,7 @@ const images = (...releases: string[]) =>
 test('a newer Rainbond is brought by its upgrade, also when one of them broke off', async () => {
   known.installed = { plan: on('6.9.2') };
   known.images = images('6.9.2', '6.9.3');
-  expect(await beyondInstall('p', on('6.9.3'))).toEqual({
+  expect(await beyond(on('6.9.3'))).toEqual({
     code: 'upgrade-rainbond',
     values: { found: '6.9.2', wanted: '6.9.3' },
   });
@@ -98,7 +99,7 @@ test.each([
 ])('$title is installed', async ({ before, wanted, runs }) => {
   known.installed = { plan: on(before) };
   known.images = images(...runs);
-  expect(await beyondInstall('p', on(wanted))).toBeNull();
+  expect(await beyond(on(wanted))).toBeNull();
 });
 
 test('a patch of 5.17, which no upgrade brings, is installed; 6.x doesn’t come over it', async () => {
@@ -108,6 +109,6 @@ test('a patch of 5.17, which no upgrade brings, is installed; 6.x doesn’t come
   };
   known.installed = { plan: old('5.17.2') };
   known.images = images('5.17.2');
-  expect(await beyondInstall('p', old('5.17.3'))).toBeNull();
-  expect((await beyondInstall('p', on('6.9.3')))?.values.found).toBe('5.17.2');
+  expect(await beyond(old('5.17.3'))).toBeNull();
+  expect((await beyond(on('6.9.3')))?.values.found).toBe('5.17.2');
 });

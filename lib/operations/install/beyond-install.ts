@@ -1,5 +1,4 @@
 import { apiAddress } from '@/lib/cluster/ask-api';
-import { installedOf } from '@/lib/cluster/installed';
 import { askCluster } from '@/lib/cluster/open-reader';
 import { HostError } from '@/lib/hosts/error';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
@@ -20,9 +19,10 @@ export type BeyondInstall = {
  * Why this plan can't be installed onto the cluster that it has; null when it can, or no cluster answers: then its hosts may have been installed anew. An install would
  * give every host a kubelet that doesn't go with the API servers, take the address away by which all kubelets know them, or give Rainbond's databases new
  * tables without a backup of the old ones.
+ *
+ * @param before the plan as it was installed
  */
-export async function beyondInstall(planId: string, plan: Plan): Promise<BeyondInstall | null> {
-  const before = (await installedOf(planId))?.plan;
+export async function beyondInstall(planId: string, before: Plan | null, plan: Plan): Promise<BeyondInstall | null> {
   if (!before) return null;
   try {
     const ofKubernetes = distributionOf(plan).made && distributionOf(before).made;

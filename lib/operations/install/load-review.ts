@@ -1,9 +1,11 @@
 import { readBundle } from '@/lib/artifacts/read-bundle';
 import type { FoundArtifacts } from '@/lib/artifacts/resolve/find-artifacts';
+import { installedOf } from '@/lib/cluster/installed';
 import { emptyBundle } from '@/lib/plan/bundle-index';
 import type { FactsByHost } from '@/lib/plan/facts';
 import type { Finding } from '@/lib/plan/finding';
 import { blocking, findingsOf } from '@/lib/plan/findings';
+import type { Plan } from '@/lib/plan/schema';
 import { loadSince } from '@/lib/preflight/changes-since-report';
 import { withPreflight } from '@/lib/preflight/findings';
 import type { Report } from '@/lib/preflight/result';
@@ -32,6 +34,8 @@ export type Review = {
   runbook: Runbook | null;
   /** '' while there is no runbook. */
   sha256: string;
+  /** The plan as it was installed; null while it has no cluster. */
+  before: Plan | null;
   /** What the plan wants of its cluster that no install can do; null when nothing. */
   beyond: BeyondInstall | null;
   /** Why the compiler refused; null when it didn't, or wasn't asked because a finding blocks. */
@@ -46,6 +50,7 @@ export type Review = {
 export async function loadReview(planId: string): Promise<Review> {
   const stored = await getPlan(planId);
   const plan = stored.document;
+  const before = (await installedOf(planId))?.plan ?? null;
   const [facts, bundle, report, credentials, beyond] = await Promise.all([
     factsOf(plan.hosts),
     plan.artifacts.kind === 'bundle' && plan.artifacts.folder !== ''
@@ -53,11 +58,22 @@ export async function loadReview(planId: string): Promise<Review> {
       : null,
     latestReport(planId),
     listCredentials(),
-    beyondInstall(planId, plan),
+    beyondInstall(planId, before, plan),
   ]);
   const own = findingsOf({ plan, facts, bundle, credentials, now: Date.now() });
   const findings = withPreflight(plan, own, report, undefined, await loadSince(planId, plan, report, facts));
-  const none = { stored, facts, findings, report, beyond, artifacts: null, runbook: null, sha256: '', refused: null };
+  const none = {
+    stored,
+    facts,
+    findings,
+    report,
+    before,
+    beyond,
+    artifacts: null,
+    runbook: null,
+    sha256: '',
+    refused: null,
+  };
   if (blocking(own).length > 0) return none;
   const list = wantedArtifacts(plan, facts);
   const found = list && (await knownArtifacts(plan, list));

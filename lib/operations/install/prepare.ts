@@ -1,4 +1,3 @@
-import { installedOf } from '@/lib/cluster/installed';
 import { acceptedRisks } from '@/lib/plan/accepting';
 import { blocking } from '@/lib/plan/findings';
 import { gatewayPause } from '../gateway-pause';
@@ -8,7 +7,7 @@ import { loadReview, type Review } from './load-review';
 export const prepareInstall = async (planId: string): Promise<Prepared> => installOf(await loadReview(planId));
 
 /** Refused while a finding of the plan or of its preflight blocks, and where the plan wants of its cluster what no install can do. */
-export function installOf({ stored, findings, runbook, refused, beyond }: Review): Prepared {
+export function installOf({ stored, findings, runbook, refused, before, beyond }: Review): Prepared {
   const { document: plan, revision } = stored;
   const blockers = blocking(findings);
   const fixed = blockers.filter(({ risk }) => !risk).length;
@@ -18,7 +17,6 @@ export function installOf({ stored, findings, runbook, refused, beyond }: Review
     return { id, hosts, values, reason, by, at };
   });
   const sections = async () => {
-    const before = (await installedOf(stored.id))?.plan;
     const lines = before ? gatewayPause(before, plan) : [];
     return lines.length > 0 ? [{ title: { text: 'review.meanwhile' }, lines }] : [];
   };
