@@ -1,7 +1,10 @@
 import { defineConfig } from '@playwright/test';
 import { browserOptions } from './bench/parts/browser';
 import { labOfWorker } from './lab/worker';
+import { collectLess } from './lib/collect-less';
 
+// Tests serve an install's files themselves.
+collectLess();
 const place = Number(process.env.TEST_PARALLEL_INDEX ?? 0);
 Object.assign(process.env, { ...labOfWorker(place), LAB_OTHER_DIR: labOfWorker(1 - place).LAB_DIR });
 

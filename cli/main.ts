@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { createTranslator } from 'next-intl';
+import { collectLess } from '@/lib/collect-less';
 import { readMessages } from '@/lib/i18n/messages';
 import { type Command, type CommandContext, exitCodes, type Translate, UnreadableError } from './command';
 import { languageOf } from './language';
@@ -84,6 +85,7 @@ function parsed(rest: string[], command: Command, translate: Translate) {
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
+collectLess();
 // Not process.exit: a pipe may still be taking what was printed.
 process.exitCode = await main(process.argv.slice(2));
 // The connection to a host that doesn't answer stays open for a while: the process ends without waiting for it.

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { collectLess } from '@/lib/collect-less';
 import { log, logUnexpected } from '@/lib/log/log';
 import { StoreError } from '@/lib/store/store-error';
 import { surviveClosedOutput } from './closed-output';
@@ -48,6 +49,7 @@ function complain(error: unknown): void {
   } else logUnexpected('server', 'start', error);
 }
 
+collectLess();
 surviveClosedOutput();
 process.on('unhandledRejection', (error) => logUnexpected('server', 'rejection', error));
 main().catch((error) => {

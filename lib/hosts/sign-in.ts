@@ -9,6 +9,7 @@ import {
 } from 'ssh2';
 import { readPrivateKey } from '@/lib/store/private-key';
 import { ciphers } from './algorithms';
+import { batchWrites } from './batch-writes';
 import { HostError, type HostErrorCode, type HostErrorValues } from './error';
 import { hostKeyAlgorithms, judgeHostKey } from './host-key';
 import { pingMs, silenceLimitMs, watchSilence } from './liveness';
@@ -228,6 +229,6 @@ function handshake(
     });
     if (!(stream instanceof Socket)) return;
     stream.setNoDelay(true);
-    stream.connect({ host: target.address, port: target.port });
+    batchWrites(stream.connect({ host: target.address, port: target.port }));
   });
 }
