@@ -23,5 +23,12 @@ export const nextOptions: NextConfig = {
   rewrites: async () => [{ source: '/favicon.ico', destination: '/mark.svg' }],
   // In development Next.js would log what actions are called with: passwords.
   logging: { serverFunctions: false },
-  experimental: { authInterrupts: true, serverActions: { bodySizeLimit: '4mb' } },
+  experimental: {
+    authInterrupts: true,
+    serverActions: { bodySizeLimit: '4mb' },
+    // A page is loaded when it is first asked for: a console that is started again has runs to carry on first.
+    preloadEntriesOnStart: false,
+    // They are half of what a build writes, and only development reads them.
+    turbopackSourceMaps: process.env.NODE_ENV !== 'production',
+  },
 };

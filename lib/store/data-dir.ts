@@ -5,7 +5,8 @@ import path from 'node:path';
  * `SLIPWAY_DATA`, else `data` in the folder where the console was started.
  */
 export function dataDir(): string {
-  return path.resolve(process.env.SLIPWAY_DATA || 'data');
+  // Or the build takes it for any file of the checkout, and lists all of them for each page.
+  return path.resolve(/* turbopackIgnore: true */ process.env.SLIPWAY_DATA || 'data');
 }
 
 /** Where files that were fetched for installs are kept by their checksum. They can be fetched again: no backup needs them. */

@@ -21,7 +21,7 @@ export async function dataPlaces(environment: Record<string, string | undefined>
     folder,
     database: url ? withoutLogin(url) : ((await notedPlace(folder)) ?? path.join(folder, 'postgres')),
     external: Boolean(url),
-    masterKey: environment.SLIPWAY_MASTER_KEY ? null : path.resolve(file),
+    masterKey: environment.SLIPWAY_MASTER_KEY ? null : path.resolve(/* turbopackIgnore: true */ file),
   };
 }
 
