@@ -1,7 +1,7 @@
-import { globSync, readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
-import { expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { textsOf } from './messages';
 
 /** Tells next-intl's types the keys that have a text. Only here: a page may also say a key that it has got from elsewhere, as any string. */
@@ -12,6 +12,11 @@ declare module 'next-intl' {
   }
 }`;
 
+// In the checkout, where the compiler finds the packages.
+mkdirSync('dist', { recursive: true });
+const folder = mkdtempSync('dist/keys-');
+afterAll(() => rmSync(folder, { recursive: true }));
+
 function typeOf(texts: object): string {
   const entries = Object.entries(texts).map(
     ([key, value]) => `${JSON.stringify(key)}: ${typeof value === 'string' ? 'string' : typeOf(value)}`,
@@ -21,39 +26,27 @@ function typeOf(texts: object): string {
 
 /** Where a key or a namespace is asked for that has no text: each key written out, and each choice of a known list of words. */
 function keysWithoutText(files: string[]): string[] {
-  const config = ts.getParsedCommandLineOfConfigFile(
-    'tsconfig.json',
-    { incremental: false, plugins: [] },
-    {
-      ...ts.sys,
-      onUnRecoverableConfigFileDiagnostic: (problem) => {
-        throw new Error(ts.flattenDiagnosticMessageText(problem.messageText, '\n'));
-      },
-    },
-  );
-  if (!config) throw new Error('tsconfig.json can’t be read');
-  const declared = path.resolve('keys-with-text.d.ts');
-  const host = ts.createCompilerHost(config.options);
-  const { fileExists, getSourceFile } = host;
-  host.fileExists = (file) => file === declared || fileExists(file);
-  host.getSourceFile = (file, options, ...rest) =>
-    file === declared ? ts.createSourceFile(file, declaration, options) : getSourceFile(file, options, ...rest);
-  const program = ts.createProgram([...files, 'global.d.ts', declared], config.options, host);
-  return files.flatMap((file) =>
-    program
-      .getSemanticDiagnostics(program.getSourceFile(path.resolve(file)))
-      .map((problem) => ts.flattenDiagnosticMessageText(problem.messageText, '\n'))
-      .filter((text) =>
-        /^Argument of type '"[^']*' is not assignable to parameter of type '(Namespace|\w*Keys)/.test(text),
-      )
-      .map((text) => `${file}: ${/'([^']*)'/.exec(text)?.[1]}`),
-  );
+  const config = {
+    extends: path.resolve('tsconfig.json'),
+    compilerOptions: { incremental: false },
+    include: [],
+    files: ['keys.d.ts', ...[...files, 'global.d.ts'].map((file) => path.resolve(file))],
+  };
+  writeFileSync(path.join(folder, 'keys.d.ts'), declaration);
+  writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(config));
+  const compiler = ['node_modules/typescript-native/bin/tsc', '--project', folder, '--singleThreaded'];
+  const { stdout } = spawnSync(process.execPath, compiler, { encoding: 'utf8', maxBuffer: 2 ** 26 });
+  const refused =
+    /^(\S+)\(\d+,\d+\): .*Argument of type '("[^']*)' is not assignable to parameter of type '(?:Namespace|\w*Keys)/gm;
+  return [...stdout.matchAll(refused)].map(([, file = '', key]) => `${path.relative('.', file)}: ${key}`);
 }
 
 const pages = globSync('{app,components,lib,cli}/**/*.{ts,tsx}', {
   exclude: ['**/generated/**', '**/*.test.*'],
 }).filter((file) => /useTranslations|getTranslations|createTranslator/.test(readFileSync(file, 'utf8')));
 
-it('every key that the pages name has a text', { timeout: 240_000 }, () => {
-  expect(keysWithoutText(pages)).toEqual([]);
+it('every key that the pages name has a text, and one that has none is found', { timeout: 240_000 }, () => {
+  const wrong = path.join(folder, 'wrong.ts');
+  writeFileSync(wrong, "import { useTranslations } from 'next-intl';\nuseTranslations('run')('no.such.key');");
+  expect(keysWithoutText([...pages, wrong])).toEqual([`${wrong}: "no.such.key"`]);
 });

@@ -90,10 +90,10 @@ type DatabaseTraits<C> = Common<C> & {
 };
 
 export type Traits<S extends Section, K extends Plan[S]['kind'] = Plan[S]['kind']> = S extends 'storage'
-  ? StorageTraits<Chosen<S, K>>
+  ? StorageTraits<Extract<Plan[S], { kind: K }>>
   : S extends 'database'
-    ? DatabaseTraits<Chosen<S, K>>
-    : Common<Chosen<S, K>>;
+    ? DatabaseTraits<Extract<Plan[S], { kind: K }>>
+    : Common<Extract<Plan[S], { kind: K }>>;
 
 export type EntryTraits = {
   /** Whose its address is: hosts of the plan have it, one at a time, or something that other people run. Absent: it has none of its own. */
