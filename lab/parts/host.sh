@@ -56,12 +56,13 @@ make_disk() {
   mv "$new" "$r"
 }
 
-# Real hosts have processors of their own. These save the time of those that all share, and change nothing that the product sees.
+# Real hosts have processors of their own. These save the time of those that all share.
 share_processors() { # ROOT
   local part
   install -d "$1"/etc/systemd/{system,logind}.conf.d "$1/etc/lab/patches"
   # memory for time: kubectl takes a third less. overrides/kubeadm.yaml tells the static pods
-  printf '[Manager]\nDefaultEnvironment=GOGC=300\n' > "$1/etc/systemd/system.conf.d/lab.conf"
+  # slack for timers halves how often Go programs wake: their runtime sleeps 20 µs at a time
+  printf '[Manager]\nDefaultEnvironment=GOGC=300\nTimerSlackNSec=2ms\n' > "$1/etc/systemd/system.conf.d/lab.conf"
   echo 'SetEnv GOGC=300' > "$1/etc/ssh/sshd_config.d/go.conf"
   # or every lab ssh after a pause starts a user's systemd
   printf '[Login]\nUserStopDelaySec=infinity\n' > "$1/etc/systemd/logind.conf.d/lab.conf"
