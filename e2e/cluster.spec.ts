@@ -14,7 +14,7 @@ import { newSnapshot } from '../lib/store/snapshots';
 import { type RunningConsole, startConsole } from './console';
 import { type FakeCluster, fakeCluster, password } from './fake-cluster';
 import { createOwner, importPlan, newCredential, openStep, pageErrors, reload } from './journey';
-import { axeOn, picturesOf } from './looks';
+import { axeOn, picture, picturesOf } from './looks';
 
 /** The page of a cluster, asked through SSH and a fake API server: what it says is what was just answered. */
 let folder: string;
@@ -165,7 +165,7 @@ test('an install that failed after its nodes were ready has a cluster, which can
   await expect(page.getByRole('link', { name: /^Uninstall Rainbond/ })).toBeVisible();
   await expect(capability('kubernetes-api')).toContainText('Up', { timeout: 40_000 });
   await expect(page.getByText(/certificates valid until \d{4}-/)).toBeVisible();
-  await page.screenshot({ path: 'screenshots/cluster-unfinished-en-light-1440.png' });
+  await picture(page, 'cluster-unfinished-en-light-1440');
   await axe();
   await database.query(`UPDATE run SET state = 'succeeded' WHERE plan_id = $1`, [planId]);
 });
@@ -185,7 +185,7 @@ for (const language of ['en', 'zh'] as const) {
         await page.setViewportSize(size);
         const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
         expect(beyond).toBeLessThanOrEqual(0);
-        await page.screenshot({ path: `screenshots/cluster-${language}-${scheme}-${size.width}.png` });
+        await picture(page, `cluster-${language}-${scheme}-${size.width}`);
       }
       await axe();
     });
@@ -303,7 +303,7 @@ test('snapshots are copied to S3, and one that the console lost comes back from 
       await reload(page);
       await expect(page.locator('[data-copy]')).toContainText('4711', { timeout: 2_000 });
     }).toPass({ timeout: 30_000 });
-    await page.screenshot({ path: 'screenshots/cluster-copies-en-light-1440.png', fullPage: true });
+    await picture(page, 'cluster-copies-en-light-1440', { fullPage: true });
     await page.getByRole('button', { name: /^Bring back/ }).click();
     await expect(page.locator('[data-snapshot]')).toContainText('4711');
   } finally {
@@ -332,7 +332,7 @@ test('a cluster that can’t be reached says so and since when, and nothing stay
   }
   await expect(page.getByRole('region', { name: 'Nodes' })).toContainText('as last seen');
   await axe();
-  await page.screenshot({ path: 'screenshots/cluster-away-en-light-1440.png' });
+  await picture(page, 'cluster-away-en-light-1440');
 });
 
 test('a viewer sees the cluster, and neither downloads nor checks nor uninstalls', async () => {

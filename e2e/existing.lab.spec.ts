@@ -4,6 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
 import { artifacts, createOwner, install, pageErrors, planAddress, planOfExisting, review, saved } from './journey';
 import { type LabFacts, lab } from './lab';
+import { picture } from './looks';
 import { planRainbond, rainbondRuns, startMysql, uninstallRainbond } from './rainbond';
 
 /**
@@ -105,6 +106,6 @@ test('the cluster page says what is there, and Rainbond is taken off again', asy
   for (const id of ['kubernetes-api', 'database', 'rainbond-console'])
     await expect(page.locator(`[data-capability="${id}"]`), id).toContainText('Up', { timeout: 60_000 });
   for (const { name } of facts.hosts) await expect(page.locator(`[data-node="${name}"]`)).toBeVisible();
-  await page.screenshot({ path: 'screenshots/lab-existing-cluster.png', fullPage: true });
+  await picture(page, 'lab-existing-cluster', { fullPage: true });
   await uninstallRainbond(page, 'by-hand');
 });

@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { FakeApi } from '../lib/kubernetes/fake-api';
 import { type RunningConsole, startConsole } from './console';
 import { createOwner, pageErrors, reload } from './journey';
-import { axeOn } from './looks';
+import { axeOn, picture } from './looks';
 
 /** A cluster that exists, by its kubeconfig: what is read of it becomes a plan, and its API server answers the preflight. */
 test.describe.configure({ mode: 'serial' });
@@ -105,11 +105,11 @@ test('one of several contexts is chosen; a server that doesn’t answer is told'
   await expect(found.getByRole('heading')).toHaveText('Kubernetes v1.30.4, 3 nodes');
   await expect(found.getByRole('listitem').first()).toContainText('node-role.kubernetes.io/control-plane:NoSchedule');
   await accessible();
-  await page.screenshot({ path: 'screenshots/existing-dialog-en-light-1280.png' });
+  await picture(page, 'existing-dialog-en-light-1280');
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await accessible();
-  await page.screenshot({ path: 'screenshots/existing-dialog-en-dark-1280.png' });
+  await picture(page, 'existing-dialog-en-dark-1280');
   await page.emulateMedia({ colorScheme: 'light' });
 });
 
@@ -155,7 +155,7 @@ test('the preflight asks its API server, without SSH; a node that isn’t Ready 
   await expect(page.getByRole('button', { name: /^old-2, Node is Ready: passed/ })).toBeVisible();
   await expect(page.getByRole('button', { name: /SSH/ })).toHaveCount(0);
   await accessible();
-  await page.screenshot({ path: 'screenshots/existing-preflight-en-light-1280.png' });
+  await picture(page, 'existing-preflight-en-light-1280');
 });
 
 test('the same in Chinese', async () => {

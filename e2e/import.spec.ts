@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
 import { createOwner, openStep, pageErrors } from './journey';
+import { picture } from './looks';
 
 /** Plans come in from other programs' files and go out to them, in the browser. */
 test.describe.configure({ mode: 'serial' });
@@ -47,7 +48,7 @@ test('ROI’s file is shown before it is taken: hosts, what is left behind, the 
   await expect(credentials).toContainText('roi-three-nodes: root@node1 +2');
   await expect(credentials).toContainText('Used in 3 places.');
   await expect(dialog().getByText('one-for-all')).toHaveCount(1); // in the pasted text, and nowhere else
-  await page.screenshot({ path: 'screenshots/import-roi-en-light-1280.png' });
+  await picture(page, 'import-roi-en-light-1280');
   await dialog().getByLabel('Cluster name').fill('from-roi');
   await act().click();
   await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
@@ -98,7 +99,7 @@ test('a file can be dropped', async () => {
   await dialog().getByLabel('Content of the file').dispatchEvent('drop', { dataTransfer: transfer });
   await expect(dialog().getByRole('heading', { name: 'Ansible inventory: 6 hosts' })).toBeVisible();
   await expect(dialog().getByLabel('Cluster name')).toHaveValue('kubespray');
-  await page.screenshot({ path: 'screenshots/import-ansible-en-light-1280.png' });
+  await picture(page, 'import-ansible-en-light-1280');
 });
 
 test('of a key the file has only the path: it is pasted, left out, or a credential that exists', async () => {
@@ -137,7 +138,7 @@ test('a plan goes out in each format, and the one that can’t yet says why', as
   }
   await menu('Export kubeadm configuration');
   await expect(page.getByText('This plan can’t be compiled yet.')).toBeVisible();
-  await page.screenshot({ path: 'screenshots/export-refused-en-light-1280.png' });
+  await picture(page, 'export-refused-en-light-1280');
   await page.keyboard.press('Escape');
   // The browser logs the refused request itself.
   errors.splice(0, errors.length, ...errors.filter((error) => !error.includes('409')));
@@ -152,7 +153,7 @@ test('the dialog in Chinese, dark', async () => {
   await expect(dialog().getByRole('heading', { name: 'RKE1：4 台主机' })).toBeVisible();
   // biome-ignore lint/performance/useDomNodeTextContent: what is drawn, not what scripts carry
   expect(await dialog().innerText()).not.toMatch(/\b(plans?|editor)\.[a-z]+[A-Z.]/);
-  await page.screenshot({ path: 'screenshots/import-rke-zh-dark-1280.png', fullPage: true });
+  await picture(page, 'import-rke-zh-dark-1280', { fullPage: true });
 });
 
 for (const [language, words] of [
@@ -174,10 +175,10 @@ for (const [language, words] of [
     await choose('english.csv');
     await expect(dialog().getByRole('heading', { name: words.table })).toBeVisible();
     await expect(dialog().getByRole('heading', { name: words.guessed })).toBeVisible();
-    await page.screenshot({ path: `screenshots/import-table-${language}-light-1280.png` });
+    await picture(page, `import-table-${language}-light-1280`);
     await choose('other-titles.csv');
     await expect(dialog().getByRole('alert')).toContainText(words.columns);
-    await page.screenshot({ path: `screenshots/import-columns-${language}-light-1280.png` });
+    await picture(page, `import-columns-${language}-light-1280`);
   });
 }
 
@@ -189,7 +190,7 @@ test('the editor takes a table in an encoding of Chinese Windows, and says that 
   await page.locator('input[type=file]').first().setInputFiles(join(cases, 'encodings/hosts-gb18030.csv'));
   await expect(page.getByText('List of hosts: 1 host')).toBeVisible();
   await expect(page.getByText(/The encoding was guessed/)).toBeVisible();
-  await page.screenshot({ path: 'screenshots/paste-table-en-light-1280.png' });
+  await picture(page, 'paste-table-en-light-1280');
 });
 
 /** Pasted into the editor: what is added, what is guessed or left out and why, and what can't be read. */
@@ -220,10 +221,10 @@ for (const [language, words] of [
       // It can be ticked all the same.
       await expect(page.getByRole('checkbox', { name: /gate/ })).not.toBeChecked();
       await expect(page.getByRole('list', { name: words.left })).toContainText('gate');
-      await page.screenshot({ path: `screenshots/paste-jump-host-${language}-${scheme}-1280.png` });
+      await picture(page, `paste-jump-host-${language}-${scheme}-1280`);
       await text.fill(pastes.columns.join('\n'));
       await expect(page.getByRole('alert').filter({ hasText: words.error })).toBeVisible();
-      await page.screenshot({ path: `screenshots/paste-columns-${language}-${scheme}-1280.png` });
+      await picture(page, `paste-columns-${language}-${scheme}-1280`);
     });
   }
 }

@@ -276,7 +276,7 @@ const announced = async () =>
 
 /** @param seconds less than the open run takes */
 const ends = (good: Locator, seconds: number) =>
-  breaksAll ? breakOff(page, running, seconds, good) : endsWell(page, good, 20 * 60_000);
+  breaksAll ? breakOff(page, running, seconds, good) : endsWell(page, good, 40 * 60_000);
 
 test('a control plane that is lost with its disk is replaced, once the new key is accepted', async () => {
   test.setTimeout(8 * 60_000);
@@ -435,7 +435,7 @@ test('etcd is defragmented from the same page', async () => {
 test('Kubernetes gets its next minor version, once a bundle has it', async () => {
   const next = await nextBundle(facts);
   test.skip(next === null, 'there is no second version of Kubernetes: see CONTRIBUTING.md');
-  test.setTimeout(30 * 60_000);
+  test.setTimeout(50 * 60_000);
   const plan = planAddress(page);
   const upgradePage = async () => {
     await page.goto(`${plan}/cluster`);

@@ -22,6 +22,11 @@ export function cutOff(page: Page): Promise<string[]> {
   });
 }
 
+/** For people to look at, in `screenshots`. SLIPWAY_E2E_PICTURES=0 takes none. */
+export async function picture(page: Page, name: string, options?: { fullPage: boolean }): Promise<void> {
+  if (process.env.SLIPWAY_E2E_PICTURES !== '0') await page.screenshot({ path: `screenshots/${name}.png`, ...options });
+}
+
 /** Pictures of the page at this address in both languages and schemes, 1280 px wide; nothing of it scrolls sideways. */
 export async function picturesOf(page: Page, name: string, ready: () => Promise<void>): Promise<void> {
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -37,7 +42,7 @@ export async function picturesOf(page: Page, name: string, ready: () => Promise<
     for (const scheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme: scheme });
       await expect(page.locator('html')).toHaveAttribute('data-theme', scheme);
-      await page.screenshot({ path: `screenshots/${name}-${language}-${scheme}-1280.png` });
+      await picture(page, `${name}-${language}-${scheme}-1280`);
     }
   }
   await page.context().addCookies([{ name: 'slipway-language', value: 'en', url: new URL('/', page.url()).href }]);

@@ -3,6 +3,7 @@ import { type BrowserContext, expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
 import { createOwner, owner, pageErrors, reload, saved, scriptsAtWork, signIn } from './journey';
 import { tabTo } from './keyboard';
+import { picture } from './looks';
 
 /** Every page in both languages, both colour schemes and two widths; the keyboard; and what a reload or a kill keeps. */
 test.describe.configure({ mode: 'serial' });
@@ -57,7 +58,7 @@ async function look(on: Page, { language, scheme, name }: Look): Promise<void> {
     expect(await on.locator('body').innerText(), name).not.toMatch(rawKey);
     const beyond = await on.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(beyond, `${name}, ${size.width} px: pixels beyond the right edge`).toBeLessThanOrEqual(0);
-    await on.screenshot({ path: `screenshots/${name}-${language}-${scheme}-${size.width}.png` });
+    await picture(on, `${name}-${language}-${scheme}-${size.width}`);
   }
 }
 

@@ -15,7 +15,7 @@ import { type Cluster, openCluster } from '../lib/store/postgres/cluster';
 import { findDataDirectory } from '../lib/store/postgres/data-directory';
 import { type RunningConsole, startConsole } from './console';
 import { createOwner, importPlan, pageErrors } from './journey';
-import { axeOn } from './looks';
+import { axeOn, picture } from './looks';
 
 /**
  * The page of a run while Rainbond comes up. No cluster is behind it: the test writes what the watch would have stored,
@@ -197,7 +197,7 @@ for (const language of ['en', 'zh'] as const)
       // biome-ignore lint/performance/useDomNodeTextContent: what is drawn, not what scripts carry
       expect(await page.locator('body').innerText()).not.toMatch(/\brainbond\.(?:panel|cards|causes)\./);
       expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
-      await page.screenshot({ path: `screenshots/run-rainbond-${language}-${scheme}-1280.png` });
+      await picture(page, `run-rainbond-${language}-${scheme}-1280`);
       await logInSight();
       const { violations } = await axeOn(page).analyze();
       const found = violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
@@ -243,7 +243,7 @@ test("a run that failed says why in the step's own words, and what else was noti
   const top = async (of: typeof failure) => (await of.boundingBox())?.y ?? Number.NaN;
   expect(await top(failure)).toBeLessThan(await top(noticed));
   await logInSight();
-  await page.screenshot({ path: 'screenshots/run-rainbond-failed-en-dark-1280.png' });
+  await picture(page, 'run-rainbond-failed-en-dark-1280');
 });
 
 for (const language of ['en', 'zh'] as const)
@@ -268,7 +268,7 @@ for (const language of ['en', 'zh'] as const)
       await expect(page.locator('html')).toHaveAttribute('data-theme', scheme);
       expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
       await logInSight();
-      await page.screenshot({ path: `screenshots/run-rainbond-done-${language}-${scheme}-1280.png` });
+      await picture(page, `run-rainbond-done-${language}-${scheme}-1280`);
       const { violations } = await axeOn(page).analyze();
       expect(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))).toEqual([]);
     });

@@ -5,6 +5,7 @@ import { expect, type Page } from '@playwright/test';
 import { outageMs, startPolling } from '../bench/parts/outage';
 import { field, newCredential, openStep, saved } from './journey';
 import { type LabFacts, lab } from './lab';
+import { picture } from './looks';
 import { endsWell } from './run-log';
 
 /** A Rainbond on the lab's cluster: what a user does in the editor, and what stands around it outside the product. */
@@ -104,7 +105,7 @@ export async function rainbondRuns(page: Page, minutes = 15): Promise<void> {
 export async function uninstallRainbond(page: Page, plan: string, node = 'node1', count = 3): Promise<void> {
   await page.getByRole('link', { name: /^Uninstall Rainbond/ }).click();
   await page.waitForURL(/\/cluster\/uninstall$/);
-  await page.screenshot({ path: `screenshots/lab-uninstall-${plan}.png` });
+  await picture(page, `lab-uninstall-${plan}`);
   await page.getByRole('button', { name: /^Uninstall Rainbond/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill(plan);

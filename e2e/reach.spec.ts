@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
 import { createOwner, newEmptyPlan, pageErrors, pasteHosts } from './journey';
+import { picture } from './looks';
 
 /** Hosts behind bastions, hosts out of an ssh configuration, a scan, and keys out of a known_hosts file. */
 test.describe.configure({ mode: 'serial' });
@@ -36,7 +37,7 @@ test('bastions are added, ordered and removed with the keyboard alone', async ()
   await page.keyboard.press('Enter');
   await expect(field('hosts.0.ssh.via.1.address')).toBeFocused();
   await page.keyboard.type('198.51.100.9');
-  await page.screenshot({ path: 'screenshots/jump-hosts-en-light-1280.png' });
+  await picture(page, 'jump-hosts-en-light-1280');
   await page.getByRole('button', { name: 'Move jump host 2 up' }).focus();
   await page.keyboard.press('Enter');
   await expect(field('hosts.0.ssh.via.0.address')).toHaveValue('198.51.100.9');
@@ -63,7 +64,7 @@ test('an ssh configuration becomes hosts: its bastion is left out, and its keys 
   await expect(read).toContainText('ssh configuration: 1 host');
   await expect(read.getByRole('checkbox', { name: 'Add jump' })).not.toBeChecked();
   await expect(read).toContainText('1 credential is still needed');
-  await page.screenshot({ path: 'screenshots/ssh-config-en-light-1280.png' });
+  await picture(page, 'ssh-config-en-light-1280');
   await read.getByRole('button', { name: 'Add 1 host' }).click();
   await expect(field('hosts.1.address')).toHaveValue('10.9.0.1');
   await page.getByRole('button', { name: 'More about w1' }).click();
@@ -97,7 +98,7 @@ test('a scan refuses what is too much, runs, and stops when it is told to', asyn
   await expect(dialog.getByRole('status')).toContainText(/of 510 addresses/);
   await dialog.getByRole('button', { name: 'Stop' }).click();
   await expect(dialog.getByRole('status')).toContainText(/^Stopped after \d+ of 510/);
-  await page.screenshot({ path: 'screenshots/scan-en-light-1280.png' });
+  await picture(page, 'scan-en-light-1280');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 });
 
@@ -122,7 +123,7 @@ test('keys come from a known_hosts file: shown first, then those of the plans’
   await dialog.getByRole('button', { name: 'Read' }).click();
   await expect(dialog.getByText('1 key for hosts of your plans, 1 new')).toBeVisible();
   await expect(dialog.getByText(/Line 3: @cert-authority/)).toBeVisible();
-  await page.screenshot({ path: 'screenshots/known-hosts-en-light-1280.png' });
+  await picture(page, 'known-hosts-en-light-1280');
   await dialog.getByRole('button', { name: 'Accept 1 key' }).click();
   await expect(dialog).toBeHidden();
   await expect(page.locator('#host-keys').getByRole('cell', { name: '198.51.100.11' }).first()).toBeVisible();

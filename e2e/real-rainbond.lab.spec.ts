@@ -21,6 +21,7 @@ import {
 } from './journey';
 import { type LabFacts, lab, labName } from './lab';
 import { offlineBundle } from './lab-upstream';
+import { picture } from './looks';
 import { expectAsModelled } from './model';
 import { startCommitting, wholeGroup, withoutPower } from './mysql';
 import { reviewRemoval, startRemoval, startTyped } from './operations';
@@ -236,7 +237,7 @@ test('the cluster page says what is there now, and why a part of Rainbond is dow
     await expect(page.locator(`[data-capability="${id}"]`), id).toContainText('Up', { timeout: 60_000 });
   for (const { name } of facts.hosts) await expect(page.locator(`[data-node="${name}"]`)).toContainText('%');
   await expect(page.locator('[data-component="rbd-mq"]')).toContainText('one replica');
-  await page.screenshot({ path: 'screenshots/lab-cluster-en-light.png' });
+  await picture(page, 'lab-cluster-en-light');
   await noCause(page);
   for (const [cause, spec] of Object.entries(faults)) {
     if (cause === 'claim-pending')
@@ -342,7 +343,7 @@ test('lost with its disk, it is removed, though it was a gateway and a member of
   await expect(page.getByRole('button', { name: 'Remove a host…' })).toBeEnabled();
   await expect(page.getByText(/^MySQL lacks a member afterwards/)).toBeVisible();
   const serving = (await gatewayPods()).filter((pod) => !pod.endsWith('web-a'));
-  await page.screenshot({ path: 'screenshots/lab-remove-gateway-en-light.png' });
+  await picture(page, 'lab-remove-gateway-en-light');
   await whileUsed('a gateway is removed', async () => {
     await startRemoval(page, 'real', 'web-a');
     await endsWell(page, page.getByText('web-a has left the cluster'), 8 * 60_000);
@@ -393,7 +394,7 @@ test('a machine with another address takes its place, and copies the databases f
   await saved(page);
   await review(page);
   await expect(page.getByText(/^Rainbond’s gateways all start again at once/)).toBeVisible();
-  await page.screenshot({ path: 'screenshots/lab-add-gateway-en-light.png' });
+  await picture(page, 'lab-add-gateway-en-light');
   await whileUsed('a gateway joins', async () => {
     await install(page);
     await rainbondRuns(page, 20);

@@ -7,7 +7,7 @@ import { testHost } from '../lib/hosts/testing';
 import { testKeyPair } from '../lib/store/testing-keys';
 import { type RunningConsole, startConsole } from './console';
 import { answerMeasure, createOwner, pageErrors, reload } from './journey';
-import { axeOn, picturesOf } from './looks';
+import { axeOn, picture, picturesOf } from './looks';
 import { shellSession } from './shell-session';
 
 /** A person makes an access token; a script uses it until it is revoked. */
@@ -47,7 +47,7 @@ test('a token is shown once, with the permissions that were left', async () => {
   await dialog.getByLabel('Valid until').fill('2020-01-01');
   await dialog.getByRole('button', { name: 'Make the token' }).click();
   await expect(dialog.getByText('Found an end that has passed')).toBeVisible();
-  await page.screenshot({ path: 'screenshots/tokens-error-en-light.png' });
+  await picture(page, 'tokens-error-en-light');
   await dialog.getByLabel('Valid until').fill(new Date(Date.now() + 30 * 24 * 3600_000).toISOString().slice(0, 10));
   await dialog.getByRole('button', { name: 'Make the token' }).click();
   const shown = page.getByRole('dialog', { name: 'Token nightly installs' });

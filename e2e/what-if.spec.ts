@@ -3,6 +3,7 @@ import { planToYaml } from '../lib/plan/plan-yaml';
 import { buildPlan, outside } from '../lib/plan/testing/build-plan';
 import { type RunningConsole, startConsole } from './console';
 import { createOwner, importPlan, pageErrors, reload } from './journey';
+import { picture } from './looks';
 
 /** Hosts fail in the editor: what goes down, why, what would keep it up, and the page that shows it to others. */
 test.describe.configure({ mode: 'serial' });
@@ -232,7 +233,7 @@ for (const [language, name] of [
       expect(beyond).toBeLessThanOrEqual(0);
       for (const scheme of ['light', 'dark'] as const) {
         await page.emulateMedia({ colorScheme: scheme });
-        await page.screenshot({ path: `screenshots/what-if-${language}-${scheme}-${size.width}.png` });
+        await picture(page, `what-if-${language}-${scheme}-${size.width}`);
       }
     });
   }
