@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { pacer } from './pace';
+import { pacedLast, pacer } from './pace';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.restoreAllMocks().useRealTimers());
@@ -48,6 +48,18 @@ test('however slow it is, a change waits about three seconds at most', () => {
 
 test('a slow page doesn’t rest while a person uses it', () => {
   expect(live(100, true)).toEqual({ pictures: 300, latestMs: 16 });
+});
+
+test('of views that came while no picture was drawn only the last is kept', () => {
+  const { paced } = pacer(
+    (picture) => setTimeout(picture, 60_000),
+    (changes) => changes(),
+  );
+  const show = vi.fn();
+  const arrive = pacedLast(show, paced);
+  for (const view of ['1', '2', '3']) arrive(view);
+  vi.runAllTimers();
+  expect(show.mock.calls).toEqual([['3']]);
 });
 
 test('a change that fails holds up no later one', () => {

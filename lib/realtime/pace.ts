@@ -65,3 +65,13 @@ const ofPage = pacer(nextFrame, flushSync);
 if (typeof document !== 'undefined')
   for (const input of ['click', 'keydown']) addEventListener(input, ofPage.wake, true);
 export const { paced } = ofPage;
+
+/** For values that replace each other: however long no picture is drawn, only the last one is kept. */
+export function pacedLast<Value>(show: (value: Value) => void, pace: FrameScheduler = paced): (value: Value) => void {
+  let last: Value;
+  const change = () => show(last);
+  return (value) => {
+    last = value;
+    pace(change);
+  };
+}

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import type { PlanFeedOptions } from './client';
 import type { Connection } from './feed';
-import { paced } from './pace';
+import { pacedLast } from './pace';
 
 /**
  * What a plan has that pages follow, as it is now, and the state of the stream.
@@ -19,7 +19,7 @@ export function useLive<View, Initial>(
   const [view, setView] = useState<View | Initial>(initial);
   const [connection, setConnection] = useState<Connection>({ kind: 'connecting' });
   useEffect(
-    () => open({ planId, onView: (next) => paced(() => setView(() => next)), onConnection: setConnection }),
+    () => open({ planId, onView: pacedLast((next) => setView(() => next)), onConnection: setConnection }),
     [open, planId],
   );
   return { view, connection };
