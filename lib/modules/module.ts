@@ -89,6 +89,7 @@ type DatabaseTraits<C> = Common<C> & {
   };
 };
 
+// Not `Chosen<S, K>`: TypeScript 7 doesn't carry K's bound into the branches.
 export type Traits<S extends Section, K extends Plan[S]['kind'] = Plan[S]['kind']> = S extends 'storage'
   ? StorageTraits<Extract<Plan[S], { kind: K }>>
   : S extends 'database'
