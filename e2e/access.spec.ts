@@ -3,6 +3,7 @@ import { type APIRequestContext, expect, test } from '@playwright/test';
 import { io } from 'socket.io-client';
 import { actions, events, pages, routes } from '../lib/auth/access';
 import { type RunningConsole, startConsole } from './console';
+import { withoutScripts } from './journey';
 
 /**
  * Knocks on every door of the running console without an account. `lib/auth/access.test.ts` makes sure that the tables
@@ -61,15 +62,7 @@ for (const door of guarded(routes)) {
 }
 
 test('what is typed before a page’s scripts are there stays, and gets into no address', async ({ page }) => {
-  let send = () => {};
-  const asked = new Promise<void>((resolve) => {
-    send = resolve;
-  });
-  await page.route('**/_next/static/chunks/*.js', async (route) => {
-    await asked;
-    await route.continue();
-  });
-  await page.goto(`${running.url}/sign-in`, { waitUntil: 'commit' });
+  const send = await withoutScripts(page, `${running.url}/sign-in`);
   const [email, password] = [page.getByLabel('Email'), page.getByLabel('Password')];
   await email.fill('nobody@example.test');
   await password.fill('typed-early');

@@ -3,7 +3,17 @@ import { blocking, findingsOf } from '../lib/plan/findings';
 import { planFromYaml } from '../lib/plan/plan-yaml';
 import { type Plan, roles } from '../lib/plan/schema';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, openStep, owner, pageErrors, reload, saved, signIn } from './journey';
+import {
+  createOwner,
+  openStep,
+  owner,
+  pageErrors,
+  reload,
+  saved,
+  scriptsAtWork,
+  signIn,
+  withoutScripts,
+} from './journey';
 import { choose, tabTo, typeInto } from './keyboard';
 import { settled } from './settled';
 
@@ -291,6 +301,7 @@ test('two browsers on one plan: the later one sees the conflict, loads theirs, a
   const otherErrors = pageErrors(other);
   await signIn(other, running.url);
   await other.goto(page.url());
+  await scriptsAtWork(other);
   const rename = async (on: Page, name: string) => {
     await field('hosts.0.name', on).fill(name);
     if (on === other) await saved(on);
@@ -344,6 +355,22 @@ test('what was typed just before a link is followed is saved, and the next page 
   await back();
   await expect(field('hosts.0.name')).toHaveValue('last-word');
   expect((await stored()).hosts[0]?.name).toBe('last-word');
+});
+
+test('what is typed into two fields before the page’s scripts are there is saved once they are', async ({
+  browser,
+}) => {
+  const slow = await browser.newPage({ storageState: await context.storageState() });
+  const send = await withoutScripts(slow, page.url());
+  await field('hosts.0.name', slow).fill('early-1');
+  await field('hosts.1.name', slow).fill('early-2');
+  send();
+  await expect
+    .poll(async () => (await stored()).hosts.slice(0, 2).map(({ name }) => name))
+    .toEqual(['early-1', 'early-2']);
+  await expect(field('hosts.0.name', slow)).toHaveValue('early-1');
+  await slow.context().close();
+  await reload(page);
 });
 
 test('what could not be saved when its page was left is there again, and saved then', async () => {

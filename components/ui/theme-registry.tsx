@@ -2,18 +2,20 @@
 import CssBaseline from '@mui/material/CssBaseline';
 import MuiGlobalStyles from '@mui/material/GlobalStyles';
 import { ThemeProvider } from '@mui/material/styles';
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { EmotionRegistry } from '@/components/ui/emotion-registry';
 import { theme } from '@/components/ui/theme';
 import { cssVariables, darkTokens, lightTokens, monoFamily, sansFamily } from '@/components/ui/tokens';
+import { useReady } from '@/components/ui/use-ready';
 
 /** Theme, tokens and Emotion's cache around the whole product. Follows the system's colour scheme until the user chooses one. */
 export function ThemeRegistry({ children }: { children: ReactNode }) {
+  useReady();
   return (
     <EmotionRegistry>
       <ThemeProvider theme={theme} defaultMode="system">
         <CssBaseline />
-        <GlobalStyles />
+        <MuiGlobalStyles styles={styles} />
         {children}
       </ThemeProvider>
     </EmotionRegistry>
@@ -63,8 +65,3 @@ const styles = {
     body: { background: 'var(--surface)', color: 'var(--ink)' },
   },
 } as const;
-
-function GlobalStyles() {
-  useEffect(() => document.documentElement.setAttribute('data-ready', ''), []);
-  return <MuiGlobalStyles styles={styles} />;
-}
