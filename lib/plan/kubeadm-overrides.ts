@@ -151,6 +151,12 @@ export function ignoredPreflightErrors(text: string, kind: 'InitConfiguration' |
   return Array.isArray(names) ? names.map((name) => String(name).toLowerCase()) : [];
 }
 
+/** The hosts' folder of patches for kubeadm's manifests and the kubelet's settings; '' without one. */
+export function patchesFolder(text: string, kind: 'InitConfiguration' | 'JoinConfiguration'): string {
+  const { patches } = overridden(text, kind) as { patches?: { directory?: unknown } | null };
+  return typeof patches?.directory === 'string' ? patches.directory : '';
+}
+
 function overridden(text: string, kind: string): Record<string, unknown> {
   for (const document of documentsOf(text, new LineCounter())) {
     if (document.errors.length > 0 || !isMap(document.contents)) continue;

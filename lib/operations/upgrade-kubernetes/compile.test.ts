@@ -126,3 +126,20 @@ test('a worker gets kube-proxy also from an archive that has the control planeâ€
   const step = stepsOf({ bundle: { ...own.bundle, images } }).find(({ id }) => id === 'images-node/node-4');
   expect(step?.verify).toContain('kube-proxy:v1.37.3');
 });
+
+test('kubeadm gets the folder of patches that each host was installed with, and none where there is none', () => {
+  const kubeadm = ['Init', 'Join']
+    .map((kind) => `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ${kind}Configuration\npatches: {directory: /srv/${kind}}`)
+    .join('\n---\n');
+  const overrides = { ...plan.kubernetes.overrides, kubeadm };
+  const steps = stepsOf({ plan: { ...plan, kubernetes: { ...plan.kubernetes, overrides } } });
+  const worker = `kubelet/${plan.hosts[3]?.name}`;
+  const folderOf = (all: Step[], id: string) =>
+    /patches=(\/\S+)/.exec(all.find((one) => one.id === id)?.act ?? '')?.[1];
+  for (const action of ['upgrade-etcd', 'upgrade-control-plane']) {
+    expect(folderOf(steps, `${action}/node-1`)).toBe('/srv/Init');
+    expect(folderOf(steps, `${action}/node-2`)).toBe('/srv/Join');
+  }
+  expect(folderOf(steps, worker)).toBe('/srv/Join');
+  expect(stepsOf().find(({ id }) => id === worker)?.act).not.toContain('--patches');
+});

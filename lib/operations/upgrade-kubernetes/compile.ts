@@ -3,7 +3,7 @@ import { instancesOf } from '@/lib/modules/entry/keepalived/host';
 import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import type { FactsByHost } from '@/lib/plan/facts';
-import { ignoredPreflightErrors, overriddenCluster } from '@/lib/plan/kubeadm-overrides';
+import { ignoredPreflightErrors, overriddenCluster, patchesFolder } from '@/lib/plan/kubeadm-overrides';
 import type { Plan } from '@/lib/plan/schema';
 import { kubernetesMinor } from '@/lib/plan/version';
 import { programNames, supply } from '@/lib/runbook/artifacts';
@@ -231,6 +231,10 @@ function ignoredOf({ plan }: Context): string {
   return [...new Set(['createjob', ...skipped])].join(',');
 }
 
+/** kubeadm doesn't remember it: without it an upgrade would undo the patches of the install. */
+const patchesOf = ({ plan, first }: Context, host: Target): string =>
+  patchesFolder(plan.kubernetes.overrides.kubeadm, host === first ? 'InitConfiguration' : 'JoinConfiguration');
+
 /** The image of etcd that the plan itself names; '' when kubeadm chooses. */
 export function ownEtcdTag(plan: Plan): string {
   const { etcd } = overriddenCluster(plan.kubernetes.overrides.kubeadm) as {
@@ -255,7 +259,7 @@ function newerEtcd(
 etcd_runs ${host.address} ${oldest} > /dev/null || exit 1`,
     act: script('etcd', {
       ...entryParameters(context, host),
-      ...{ now: upgrade.now, tag, ignored: ignoredOf(context) },
+      ...{ now: upgrade.now, tag, ignored: ignoredOf(context), patches: patchesOf(context, host) },
       first: host === context.first ? 'yes' : 'no',
     }),
     verify: `${look}
@@ -279,7 +283,7 @@ function controlPlane(upgrade: Upgrade, context: Context, host: Target): Step {
 runs_version > /dev/null || exit 1`,
     act: script('control-plane', {
       ...entryParameters(context, host),
-      ...{ version, tag: ownEtcdTag(upgrade.plan), ignored: ignoredOf(context) },
+      ...{ version, tag: ownEtcdTag(upgrade.plan), ignored: ignoredOf(context), patches: patchesOf(context, host) },
       first: host === context.first ? 'yes' : 'no',
     }),
     verify: `${look}
@@ -370,9 +374,10 @@ function newKubelet(context: Context, host: Target, newMinor: boolean): Step {
     act: `${scriptHead}${before}\n${own}${after}`,
     deadlineSeconds: { ...made.deadlineSeconds, act: 1200 },
   });
+  const patches = patchesOf(context, host);
   if (!host.controlPlane)
     return around(
-      `${kubeadmPath} upgrade node --ignore-preflight-errors=${ignoredOf(context)} 2>&1 | sed -u 's/\\x1b\\[[0-9;]*m//g'`,
+      `${kubeadmPath} upgrade node --ignore-preflight-errors=${ignoredOf(context)}${patches && ` --patches=${quote(patches)}`} 2>&1 | sed -u 's/\\x1b\\[[0-9;]*m//g'`,
     );
   if (!newMinor) return { ...made, phase: 'upgrade-nodes' };
   return around(`${script('around-kubelet', entryParameters(context, host))}\nbefore_kubelet`, 'after_kubelet\n');

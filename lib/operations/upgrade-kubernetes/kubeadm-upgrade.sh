@@ -3,6 +3,7 @@
 : "${first?yes on the control plane that begins}"
 : "${own?address of this host}"
 : "${ignored?checks that kubeadm skips, with commas between}"
+: "${patches?folder of patches that this host was installed with, or empty}"
 . lib/operations/upgrade-kubernetes/addresses-away.sh
 . lib/operations/upgrade-kubernetes/kubelet-elsewhere.sh
 . lib/modules/distribution/kubeadm/kubeadm.sh
@@ -10,9 +11,9 @@
 
 replace_components() {
   if [ "$first" = yes ]; then
-    "$1" upgrade apply "$2" --yes --ignore-preflight-errors="$ignored" 2>&1 | uncoloured
+    "$1" upgrade apply "$2" --yes --ignore-preflight-errors="$ignored" ${patches:+--patches="$patches"} 2>&1 | uncoloured
   else
-    "$1" upgrade node --ignore-preflight-errors="$ignored" 2>&1 | uncoloured
+    "$1" upgrade node --ignore-preflight-errors="$ignored" ${patches:+--patches="$patches"} 2>&1 | uncoloured
   fi
   wait_for 120 'etcd' etcd_votes "$own"
   wait_for 120 'the API server' api_ready "$own:6443"
