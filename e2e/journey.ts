@@ -23,6 +23,14 @@ export async function scriptsAtWork(page: Page): Promise<void> {
   await page.locator('html[data-ready]').waitFor({ state: 'attached' });
 }
 
+/** Opens a page as over a slow line: its scripts come when the function that is returned is called. */
+export async function withoutScripts(page: Page, url: string): Promise<() => void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  await page.route('**/_next/static/chunks/*.js', (route) => promise.then(() => route.continue()));
+  await page.goto(url, { waitUntil: 'commit' });
+  return resolve;
+}
+
 /** As a reload, until the page works again. */
 export async function reload(page: Page): Promise<void> {
   await page.reload();
@@ -133,7 +141,8 @@ async function acceptHostKeys(page: Page, facts: LabFacts): Promise<void> {
 /** The host's own row of the form says what was read from it; the diagram says it too. */
 export async function factsRead(page: Page, host: string): Promise<void> {
   const row = page.getByRole('listitem', { name: host, exact: true });
-  await expect(row.getByText(/vCPU/)).toBeVisible({ timeout: 30_000 });
+  // The row's text says why, where nothing was read.
+  await expect(row).toContainText('vCPU', { timeout: 90_000 });
 }
 
 /** One more host in the open plan, with its key accepted. */
@@ -147,7 +156,11 @@ export async function addHost(page: Page, name: string, address: string, roles: 
       .getByRole('button', { name: role })
       .click();
   await checkHosts(page);
-  await page.getByRole('button', { name: `Accept ${name}` }).click({ timeout: 30_000 });
+  const accept = page.getByRole('button', { name: `Accept ${name}` });
+  await expect(accept).toBeVisible();
+  // Each answer of another host moves the rows below it.
+  await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled({ timeout: 90_000 });
+  await accept.click();
   await factsRead(page, name);
   await saved(page);
 }
@@ -156,14 +169,9 @@ export async function addHost(page: Page, name: string, address: string, roles: 
 export async function acceptAnew(page: Page, facts: LabFacts, name: string): Promise<void> {
   const { address = '' } = facts.hosts.find((host) => host.name === name) ?? {};
   const plan = page.url().match(/^.*\/plans\/[0-9a-f-]{36}/)?.[0] ?? '';
-  // The host's new network device can make Chromium drop what it is loading (net::ERR_NETWORK_CHANGED): a page without its scripts is opened again.
-  await expect(async () => {
-    await page.goto(plan);
-    await checkHosts(page);
-    await expect(page.getByText(`${name} shows another key than the one that was accepted`)).toBeVisible({
-      timeout: 15_000,
-    });
-  }).toPass({ timeout: 60_000 });
+  await page.goto(plan);
+  await checkHosts(page);
+  await expect(page.getByText(`${name} shows another key than the one that was accepted`)).toBeVisible();
   await page.goto(new URL('/settings', plan).href);
   await page.getByRole('button', { name: `Forget ${address}` }).click();
   await page
@@ -173,7 +181,11 @@ export async function acceptAnew(page: Page, facts: LabFacts, name: string): Pro
   await expect(page.getByRole('button', { name: `Forget ${address}` })).toHaveCount(0);
   await page.goto(plan);
   await checkHosts(page);
-  await page.getByRole('button', { name: `Accept ${name}` }).click({ timeout: 30_000 });
+  const accept = page.getByRole('button', { name: `Accept ${name}` });
+  await expect(accept).toBeVisible();
+  // Each answer of another host moves the rows below it.
+  await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled({ timeout: 90_000 });
+  await accept.click();
   await factsRead(page, name);
   await saved(page);
 }

@@ -50,6 +50,9 @@ doctor_quietly() { local out; out=$(doctor) || { echo "$out" >&2; die 'this mach
 
 on_cgroup_v2() { [ -f /sys/fs/cgroup/cgroup.controllers ]; }
 
+# A browser on this machine drops all that it is loading when the machine gets or loses an address, as with each new cable.
+no_link_local=net.ipv6.conf.default.addr_gen_mode
+
 machine_up() {
   local owner other
   mkdir -p "$shared" "$dir/hosts" "$dir/keys"
@@ -67,10 +70,11 @@ machine_up() {
   done
   if ! ls "$shared"/lab-* > /dev/null 2>&1 && [ ! -f "$shared/sysctl.before" ]; then
     # the hosts' kubelets set the last three for the whole machine
-    sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches vm.overcommit_memory kernel.panic kernel.panic_on_oops > "$shared/sysctl.before"
+    sysctl -e fs.inotify.max_user_instances fs.inotify.max_user_watches vm.overcommit_memory kernel.panic kernel.panic_on_oops $no_link_local > "$shared/sysctl.before"
   fi
   printf '%s\n%s\n' "$net $br" "$dir" > "$shared/lab-$tag"
   sysctl -qw fs.inotify.max_user_instances=8192 fs.inotify.max_user_watches=1048576
+  sysctl -eqw $no_link_local=1
   ip link show "$br" > /dev/null 2>&1 || ip link add "$br" type bridge
   ip addr replace "$net.1/24" dev "$br"
   # for what the origins of lab/upstream lead to
@@ -90,9 +94,9 @@ machine_down() {
   flock 9
   for c in /sys/fs/cgroup/*/ /sys/fs/cgroup/; do rmdir "${c}lab-$tag" 2> /dev/null || true; done
   # not ours: another lab's, or one that was never up
-  if [ "$(sed -n 1p "$shared/lab-$tag" 2> /dev/null)" = "$net $br" ]; then ip link del "$br" 2> /dev/null || true; fi
-  rm -rf "$dir/shared"
-  rm -f "$shared/lab-$tag" "$dir/net" "$dir/bridge"
+  rm -f "$shared/lab-$tag"
+  if [ -f "$dir/bridge" ] && ! grep -qsxF "$net $br" "$shared"/lab-*; then ip link del "$br" 2> /dev/null || true; fi
+  rm -f "$dir/net" "$dir/bridge"
   # other labs that are still up need the limits
   if [ -f "$shared/sysctl.before" ] && ! ls "$shared"/lab-* > /dev/null 2>&1; then
     sysctl -q -p "$shared/sysctl.before" > /dev/null
