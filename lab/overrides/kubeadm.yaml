@@ -1,5 +1,6 @@
 # Only for lab hosts, which are containers; a real host must not get any of this.
 # kubelet refuses cgroup v1 unless told, and kubeadm's SystemVerification reports it (and nothing else here).
+# The patches (parts/host.sh) save processor time, which all hosts share.
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
 nodeRegistration: {ignorePreflightErrors: [SystemVerification]}
@@ -9,13 +10,6 @@ apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration
 nodeRegistration: {ignorePreflightErrors: [SystemVerification]}
 patches: {directory: /etc/lab/patches}
----
-# This and the patches (parts/host.sh) save processor time, which all hosts share.
-apiVersion: kubeadm.k8s.io/v1beta4
-kind: ClusterConfiguration
-apiServer: {extraEnvs: [{name: GOGC, value: '300'}]}
-controllerManager: {extraEnvs: [{name: GOGC, value: '300'}]}
-scheduler: {extraEnvs: [{name: GOGC, value: '300'}]}
 ---
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration

@@ -48,9 +48,33 @@ packages_folder() {
   echo "$out"
 }
 
+# with_own_pause SOURCE: prints a folder whose images/node-* are those of SOURCE with the pause of mods/pause, which a folder that was
+# built elsewhere may lack; SOURCE itself where there is no such archive, or no Go
+with_own_pause() {
+  local source=$1 go archive out t name
+  go=$(go_command)
+  archive=$(find "$source/images" -maxdepth 1 -name 'node-*.tar.zst' 2> /dev/null | head -1)
+  if [ -z "$go" ] || [ -z "$archive" ]; then echo "$source"; return; fi
+  out=$cache/pause-$({ stat -c '%n %s' "$archive"; cat "$here"/mods/pause/* "$source/sha256sums.txt"; } 2> /dev/null | sha256sum | cut -c1-12)
+  if [ ! -d "$out" ]; then
+    t=$cache/pause.$BASHPID
+    mkdir -p "$t/out/images" "$t/root" "$t/stage"
+    go_build "$here/mods/pause" "$t/root/pause" || die 'pause does not build'
+    pack "$t/root" > "$t/layer.tar"
+    zstd -dc --long=27 "$archive" | tar -C "$t/stage" --no-same-owner -xf -
+    name=$(jq -r '.[].RepoTags[0] | select(contains("/pause:"))' "$t/stage/manifest.json")
+    jq -c --arg name "$name" '.[] | select(.RepoTags[0] != $name)' "$t/stage/manifest.json" > "$t/stage/list"
+    add_image "$t/layer.tar" "$t/stage" '{"Entrypoint": ["/pause"], "User": "65535:65535"}' <<< "$name"
+    pack_images "$t/stage" "$t/out/images/${archive##*/}"
+    mv -T "$t/out" "$out" 2> /dev/null || [ -d "$out" ] || die "cannot write $out"
+    rm -rf "$t"
+  fi
+  echo "$out"
+}
+
 # make_bundle [real|standin] [mysql]: prints the path
 make_bundle() {
-  local base source packages rainbond mysql='' real='' to=$dir/bundle state=$dir/bundle.state
+  local base source packages nodes rainbond mysql='' real='' to=$dir/bundle state=$dir/bundle.state
   case $1 in
     '') real=$(real_source) ;;
     standin) ;;
@@ -68,11 +92,14 @@ make_bundle() {
   rainbond=$(make_rainbond "$source")
   [ -z "$real" ] || rainbond=$(compose_rainbond "$real" "$base" "$rainbond")
   mkdir -p "$to/packages/debian-12" "$to/charts" "$to/images"
-  mirror_files "$source" "$to" '! -name sha256sums.txt ! -path */packages/* ! -path */charts/* ! -name rainbond-* ! -name mysql-*'
+  mirror_files "$source" "$to" '! -name sha256sums.txt ! -path */packages/* ! -path */charts/* ! -name rainbond-* ! -name mysql-* ! -name node-*.tar.zst'
+  nodes=$(with_own_pause "$source")
+  mirror_files "$nodes" "$to" '-name node-*.tar.zst'
   mirror_files "$packages" "$to/packages/debian-12" '-name *.deb'
   # every host imports them: only where something is set up with them
   [ -z "$real${2:-}" ] || mysql=$(make_mysql "$base")
-  mirror_files "${mysql:-$to/packages}/images" "$to/images" '-name mysql-*'
+  mysql=${mysql:+$mysql/images}
+  mirror_files "${mysql:-$to/packages}" "$to/images" '-name mysql-*'
   if [ -n "$rainbond" ]; then
     mirror_files "$rainbond/charts" "$to/charts" '-name *.tgz'
     mirror_files "$rainbond/images" "$to/images" '-name rainbond-*'

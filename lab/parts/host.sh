@@ -60,15 +60,23 @@ make_disk() {
 share_processors() { # ROOT
   local part
   install -d "$1"/etc/systemd/{system,logind}.conf.d "$1/etc/lab/patches"
-  # memory for time: kubectl takes a third less. overrides/kubeadm.yaml tells the static pods
+  # GOGC is memory for time: kubectl takes a third less. With one thread, Go programs wake no second one to look for work
   # slack for timers halves how often Go programs wake: their runtime sleeps 20 µs at a time
-  printf '[Manager]\nDefaultEnvironment=GOGC=300\nTimerSlackNSec=2ms\n' > "$1/etc/systemd/system.conf.d/lab.conf"
-  echo 'SetEnv GOGC=300' > "$1/etc/ssh/sshd_config.d/go.conf"
+  printf '[Manager]\nDefaultEnvironment=GOGC=300 GOMAXPROCS=1\nTimerSlackNSec=2ms\n' > "$1/etc/systemd/system.conf.d/lab.conf"
+  echo 'SetEnv GOGC=300 GOMAXPROCS=1' > "$1/etc/ssh/sshd_config.d/go.conf"
   # or every lab ssh after a pause starts a user's systemd
   printf '[Login]\nUserStopDelaySec=infinity\n' > "$1/etc/systemd/logind.conf.d/lab.conf"
-  # kubelet would ask each of them every second
-  for part in etcd kube-apiserver kube-scheduler; do
-    echo "spec: {containers: [{name: $part, readinessProbe: {periodSeconds: 5}}]}" > "$1/etc/lab/patches/$part.yaml"
+  for part in etcd kube-apiserver kube-scheduler kube-controller-manager; do
+    {
+      echo "spec:"
+      echo "  containers:"
+      echo "  - name: $part"
+      echo "    env: [{name: GOGC, value: '300'}, {name: GOMAXPROCS, value: '1'}]"
+      # kubeadm would wait 10 s or 20 for each that starts, with as much patience in all
+      echo "    startupProbe: {initialDelaySeconds: 2, periodSeconds: 2, failureThreshold: 124}"
+      # kubelet would ask every second
+      [ $part = kube-controller-manager ] || echo "    readinessProbe: {periodSeconds: 5}"
+    } > "$1/etc/lab/patches/$part.yaml"
   done
 }
 

@@ -5,6 +5,9 @@ rainbond_versions='6.9.3 6.9.8 5.17.3'   # 6.9.8 has images alone, as upstream's
 standin_image=docker.io/lab/standin:1   # for `lab shared-storage`
 
 go_command() { command -v go || { [ ! -x /usr/local/go/bin/go ] || echo /usr/local/go/bin/go; }; }
+go_build() { # FOLDER PROGRAM
+  (cd "$1" && CGO_ENABLED=0 GOARCH=amd64 GOFLAGS='-buildvcs=false -trimpath' GOTOOLCHAIN=local "$(go_command)" build -ldflags '-s -w' -o "$2" .) >&2
+}
 
 # IMAGES VERSION: upstream's names, all for the same small image
 rainbond_images() {
@@ -61,8 +64,7 @@ make_rainbond() {
     t=$cache/rainbond.$BASHPID
     rm -rf "$t"
     mkdir -p "$t/out/charts" "$t/out/images" "$t/root/tmp"
-    ( cd "$here/rainbond/standin" && CGO_ENABLED=0 GOARCH=amd64 GOFLAGS='-buildvcs=false -trimpath' GOTOOLCHAIN=local "$go" build -ldflags '-s -w' -o "$t/root/standin" . ) >&2 ||
-      die 'the stand-in for Rainbond does not build'
+    go_build "$here/rainbond/standin" "$t/root/standin" || die 'the stand-in for Rainbond does not build'
     pack "$t/root" > "$t/layer.tar"
     mkdir "$t/stage"
     add_image "$t/layer.tar" "$t/stage" "$standin_config" <<< "$standin_image"
