@@ -3,6 +3,7 @@
 : "${data?the folder of etcd}"
 . lib/modules/distribution/kubeadm/member.sh
 . lib/modules/distribution/kubeadm/kubeadm.sh
+. lib/modules/distribution/kubeadm/try-join.sh
 
 config=/run/slipway/join-etcd/kubeadm.yaml said=/run/slipway/join-etcd/said
 trap 'rm -f $said' EXIT
@@ -46,12 +47,10 @@ make_way() {
   start_manifests
 }
 # kubeadm gives etcd two seconds to promote the member, once. A busy etcd takes longer, and may have done it all the same.
-for _ in 1 2; do
+for attempt in 1 2 3; do
   make_way
-  if kubeadm join phase etcd-join --config $config 2>&1 | uncoloured | tee $said; then exit 0; fi
-  grep -q 'error.*: context deadline exceeded$' $said || exit 1
+  try_join $said phase etcd-join --config $config
+  [ "$join_status" != 0 ] && [ $attempt != 3 ] && grep -q 'error.*: context deadline exceeded$' $said || exit "$join_status"
   echo 'etcd answered too late for kubeadm: looking again in 10 s'
   sleep 10
 done
-make_way
-kubeadm join phase etcd-join --config $config 2>&1 | uncoloured

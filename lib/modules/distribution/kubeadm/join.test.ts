@@ -32,7 +32,10 @@ esac`;
   const script = act.replaceAll(/(?<![\w/])\/(etc\/kubernetes|var\/lib|run\/slipway)/g, `${root}/$1`);
   const kubeadm = `echo "kubeadm $3" >> ${log}\n${then}`;
   const programs = { curl, kubeadm, systemctl: 'true', ctr: 'true', sleep: 'true' };
-  const { exitCode, said } = runWith(programs, script);
+  const { exitCode, said } = runWith(
+    programs,
+    script.replace(/^config=/m, `trap 'echo "failed in line $LINENO"' ERR; config=`),
+  );
   expect(readdirSync(join(root, 'run/slipway/join-etcd'))).toEqual([]);
   const asked = runWith({}, `cat ${log}`).said.trim().split('\n');
   return { exitCode, said, asked };
@@ -79,6 +82,13 @@ test('a member that etcd was too busy to promote joins anew', () => {
 test('an etcd that stays too slow ends the join after three calls, another error after one', () => {
   expect(joined('', tooLate)).toMatchObject({ exitCode: 1, asked: Array(3).fill('kubeadm etcd-join') });
   expect(joined('', 'echo "error: no token" >&2; exit 1')).toMatchObject({ exitCode: 1, asked: ['kubeadm etcd-join'] });
+});
+
+test('the command that failed is kubeadm, with its exit status', () => {
+  const { exitCode, said } = joined('', 'exit 3');
+  expect(exitCode).toBe(3);
+  // runWith puts a line of its own in place of the script's first.
+  expect(act.split('\n')[Number(/failed in line (\d+)/.exec(said)?.[1]) - 1]).toContain('kubeadm join');
 });
 
 test('a worker that was installed anew waits until Kubernetes gives its name free', () => {
