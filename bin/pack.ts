@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { libraryName } from '@/lib/kubernetes/library';
 import { bundleNextConfig, bundlePrograms } from './bundle-programs';
 import { copyPages } from './copy-pages';
 import { copyPackages, readLock, runtimePackages } from './runtime-packages';
@@ -15,7 +16,7 @@ const staged = path.resolve('dist/package');
 rmSync(staged, { recursive: true, force: true });
 mkdirSync(staged, { recursive: true });
 
-const names = [...(await bundlePrograms(path.join(staged, 'program'))), ...copyPages(staged)];
+const names = [...(await bundlePrograms(path.join(staged, 'program'))), ...copyPages(staged), libraryName];
 await bundleNextConfig(path.join(staged, 'next.config.mjs'));
 const lock = readLock();
 const folders = runtimePackages(names, lock);

@@ -12,7 +12,6 @@ export const nextOptions: NextConfig = {
     'mysql2',
     'pg',
     'pg-boss',
-    '@kubernetes/client-node',
     '@prisma/client',
     '@prisma/adapter-pg',
     'better-auth',

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { genericOAuth } from 'better-auth/plugins';
+import { genericOAuth } from 'better-auth/plugins/generic-oauth';
 import { db } from '@/lib/store/db';
 import { readOidcRoles, roleByClaims } from './oidc-roles';
 

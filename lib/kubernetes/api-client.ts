@@ -1,8 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { Agent, type RequestOptions, request } from 'node:https';
 import type { Duplex } from 'node:stream';
-import { KubeConfig } from '@kubernetes/client-node';
+import type { KubeConfig } from '@kubernetes/client-node';
 import { type ApiErrorCode, apiErrorOf, KubernetesApiError } from './api-error';
+import { library } from './library';
 import { throughTunnel } from './through-tunnel';
 import { openTunnel } from './tunnel';
 
@@ -169,7 +170,7 @@ export class ApiClient {
 }
 
 function direct(kubeconfig: string): KubeConfig {
-  const config = new KubeConfig();
+  const config = new (library().KubeConfig)();
   config.loadFromString(kubeconfig);
   if (!config.getCurrentCluster()) throw new Error('the kubeconfig names no current cluster');
   return config;

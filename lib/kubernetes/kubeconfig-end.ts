@@ -1,10 +1,10 @@
 import { X509Certificate } from 'node:crypto';
-import { KubeConfig } from '@kubernetes/client-node';
+import { library } from './library';
 
 /** When the kubeconfig's client certificate ends; null when it signs in by something else. */
 export function kubeconfigEnd(kubeconfig: string): number | null {
+  const config = new (library().KubeConfig)();
   try {
-    const config = new KubeConfig();
     config.loadFromString(kubeconfig);
     const data = config.getCurrentUser()?.certData;
     return data ? Date.parse(new X509Certificate(Buffer.from(data, 'base64')).validTo) : null;

@@ -1,5 +1,5 @@
-import { KubeConfig } from '@kubernetes/client-node';
 import { KubernetesApiError } from './api-error';
+import { library } from './library';
 
 /**
  * A kubeconfig that leads through a proxy: neither the tunnel by SSH nor the console's own connections go there, and an API server that is
@@ -16,8 +16,8 @@ export function refuseProxy(kubeconfig: string): void {
 }
 
 function proxyOf(kubeconfig: string): string {
+  const config = new (library().KubeConfig)();
   try {
-    const config = new KubeConfig();
     config.loadFromString(kubeconfig);
     return config.getCurrentCluster()?.proxyUrl ?? '';
   } catch {

@@ -1,6 +1,7 @@
 import type { RequestOptions } from 'node:https';
 import { isIP } from 'node:net';
-import { KubeConfig, type RequestContext } from '@kubernetes/client-node';
+import type { KubeConfig, RequestContext } from '@kubernetes/client-node';
+import { library } from './library';
 
 /**
  * The kubeconfig's current cluster, reached at a port of this machine. A server that stands behind others, as Rancher's
@@ -10,7 +11,7 @@ import { KubeConfig, type RequestContext } from '@kubernetes/client-node';
  * server name for an address.
  */
 export function throughTunnel(kubeconfig: string, port: number): KubeConfig {
-  const config = new ByItsOwnName();
+  const config = byItsOwnName();
   config.loadFromString(kubeconfig);
   const current = config.getCurrentCluster();
   if (!current) throw new Error('the kubeconfig names no current cluster');
@@ -26,22 +27,23 @@ export function throughTunnel(kubeconfig: string, port: number): KubeConfig {
 }
 
 /** Says to the server which host it was asked as: that of the kubeconfig, and not the tunnel's end. */
-class ByItsOwnName extends KubeConfig {
-  /** With its port, unless that is HTTPS's own. */
-  host = '';
+const byItsOwnName = () =>
+  new (class extends library().KubeConfig {
+    /** With its port, unless that is HTTPS's own. */
+    host = '';
 
-  override async applySecurityAuthentication(context: RequestContext): Promise<void> {
-    await super.applySecurityAuthentication(context);
-    const sending = context.getDispatcher();
-    // A header of this name is left out by fetch itself.
-    const named = sending?.compose(
-      (send) => (request, answer) => send({ ...request, headers: { ...request.headers, host: this.host } }, answer),
-    );
-    if (named) context.setDispatcher(named);
-  }
+    override async applySecurityAuthentication(context: RequestContext): Promise<void> {
+      await super.applySecurityAuthentication(context);
+      const sending = context.getDispatcher();
+      // A header of this name is left out by fetch itself.
+      const named = sending?.compose(
+        (send) => (request, answer) => send({ ...request, headers: { ...request.headers, host: this.host } }, answer),
+      );
+      if (named) context.setDispatcher(named);
+    }
 
-  override async applyToHTTPSOptions(options: RequestOptions): Promise<void> {
-    await super.applyToHTTPSOptions(options);
-    options.headers = { ...options.headers, host: this.host };
-  }
-}
+    override async applyToHTTPSOptions(options: RequestOptions): Promise<void> {
+      await super.applyToHTTPSOptions(options);
+      options.headers = { ...options.headers, host: this.host };
+    }
+  })();

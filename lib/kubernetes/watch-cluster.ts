@@ -1,15 +1,8 @@
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  CoreV1Api,
-  type CoreV1Event,
-  type KubernetesObject,
-  type ListPromise,
-  makeInformer,
-  type V1Node,
-  type V1Pod,
-} from '@kubernetes/client-node';
+import type { CoreV1Event, Informer, KubernetesObject, ListPromise, V1Node, V1Pod } from '@kubernetes/client-node';
 import { type ClusterSink, ClusterStateStore } from './cluster-state-store';
+import { library } from './library';
 import { rainbondNamespace } from './rainbond/objects';
 import { RainbondStateStore } from './rainbond/rainbond-state-store';
 import { watchRainbond } from './rainbond/watch-rainbond';
@@ -48,7 +41,7 @@ export async function watchCluster(options: WatchOptions): Promise<void> {
   const local = await openTunnel(tunnel);
   try {
     const config = throughTunnel(kubeconfig, local.port);
-    const api = config.makeApiClient(CoreV1Api);
+    const api = config.makeApiClient(library().CoreV1Api);
     const store = new ClusterStateStore(sink, Date.now());
     const rainbond = options.rainbond
       ? new RainbondStateStore({ state: (state) => store.rainbond(state), news: (news) => store.tell(news) })
@@ -61,7 +54,7 @@ export async function watchCluster(options: WatchOptions): Promise<void> {
       rainbond.look(Date.now());
     });
     const watch: WatchOne = (path, list, to) =>
-      keepWatching(() => makeInformer(config, path, list), {
+      keepWatching(() => library().makeInformer(config, path, list), {
         gone: () => {},
         clear: () => {},
         ...to,
@@ -150,7 +143,7 @@ type KeepOptions<T extends KubernetesObject> = {
 
 /** One informer, which tells errors and stops: it is started again, later each time, until the signal. */
 export async function keepWatching<T extends KubernetesObject>(
-  make: () => ReturnType<typeof makeInformer<T>>,
+  make: () => Informer<T>,
   options: KeepOptions<T>,
 ): Promise<void> {
   const { seen, gone, clear, health, listed = () => {}, signal } = options;

@@ -1,12 +1,6 @@
-import {
-  CoreV1Api,
-  type KubeConfig,
-  type KubernetesObject,
-  type ListPromise,
-  makeInformer,
-  StorageV1Api,
-} from '@kubernetes/client-node';
+import type { KubeConfig, KubernetesObject, ListPromise } from '@kubernetes/client-node';
 import { ClusterObjects } from './cluster-objects';
+import { library } from './library';
 import type { ObjectsReading } from './objects-reading';
 import { keepWatching } from './watch-cluster';
 
@@ -29,8 +23,8 @@ export async function watchObjects({
   changed,
   away,
 }: WatchObjectsOptions): Promise<void> {
-  const core = config.makeApiClient(CoreV1Api);
-  const storage = config.makeApiClient(StorageV1Api);
+  const core = config.makeApiClient(library().CoreV1Api);
+  const storage = config.makeApiClient(library().StorageV1Api);
   const objects = new ClusterObjects();
   const working = new Map<string, boolean>();
   let timer: NodeJS.Timeout | null = null;
@@ -56,7 +50,7 @@ export async function watchObjects({
       if (works) show();
       else away();
     };
-    return keepWatching(() => makeInformer(config, path, list), {
+    return keepWatching(() => library().makeInformer(config, path, list), {
       seen: shown(seen),
       gone: shown(gone),
       clear: () => {},

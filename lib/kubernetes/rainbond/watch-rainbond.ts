@@ -1,12 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  BatchV1Api,
-  CoreV1Api,
-  CustomObjectsApi,
-  type KubeConfig,
-  type KubernetesListObject,
-  StorageV1Api,
-} from '@kubernetes/client-node';
+import type { KubeConfig, KubernetesListObject } from '@kubernetes/client-node';
+import { library } from '../library';
 import type { WatchOne } from '../watch-cluster';
 import { LastWords, lastBytes, lastLines } from './last-words';
 import { rainbondNamespace as namespace, type RainbondCluster, type RbdComponent } from './objects';
@@ -25,10 +19,10 @@ export async function watchRainbond(
   watch: WatchOne,
   signal: AbortSignal,
 ): Promise<void> {
-  const core = config.makeApiClient(CoreV1Api);
-  const batch = config.makeApiClient(BatchV1Api);
-  const storage = config.makeApiClient(StorageV1Api);
-  const custom = config.makeApiClient(CustomObjectsApi);
+  const core = config.makeApiClient(library().CoreV1Api);
+  const batch = config.makeApiClient(library().BatchV1Api);
+  const storage = config.makeApiClient(library().StorageV1Api);
+  const custom = config.makeApiClient(library().CustomObjectsApi);
   const own = { group: 'rainbond.io', version: 'v1alpha1', namespace };
   const list = <T>(plural: string) => custom.listNamespacedCustomObject({ ...own, plural }) as Promise<T>;
   const path = (plural: string) => `/apis/rainbond.io/v1alpha1/namespaces/${namespace}/${plural}`;
