@@ -19,7 +19,7 @@ export default defineConfig({
   fullyParallel: false,
   workers: 2,
   retries: 0,
-  ...(process.env.SLIPWAY_LAB === '1' && { globalSetup: './lab/test-networks.ts' }),
+  ...(process.env.LAB_KEEP_NETWORK === '1' && { globalSetup: './lab/test-networks.ts' }),
   forbidOnly: Boolean(process.env.CI),
   reporter: [['list'], ['json', { outputFile: `test-results/${process.env.SLIPWAY_E2E_REPORT ?? 'e2e'}.json` }]],
   // Long enough for a machine that is busy: what is awaited comes at once on a quiet one.

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import path from 'node:path';
 import { labOfWorker } from './worker';
 
 /**
@@ -6,10 +7,9 @@ import { labOfWorker } from './worker';
  * loading when this machine gets or loses an address (net::ERR_NETWORK_CHANGED): one test's new lab would fail the test beside it.
  */
 export default function setUp(): () => void {
-  const labs = [0, 1].map((place) => ({ ...process.env, ...labOfWorker(place) }));
-  for (const env of labs) execFileSync('lab/lab', ['network'], { env });
-  process.env.LAB_KEEP_NETWORK = '1';
+  const labs = [0, 1].map((place) => ({ ...process.env, ...labOfWorker(place), LAB_KEEP_NETWORK: '' }));
+  for (const env of labs) execFileSync(path.resolve('lab/lab'), ['network'], { env });
   return () => {
-    if (!process.env.SLIPWAY_E2E_KEEP) for (const env of labs) execFileSync('lab/lab', ['down'], { env });
+    if (!process.env.SLIPWAY_E2E_KEEP) for (const env of labs) execFileSync(path.resolve('lab/lab'), ['down'], { env });
   };
 }
