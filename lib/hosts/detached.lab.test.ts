@@ -170,7 +170,12 @@ describe.runIf(labWanted)('detached commands on a lab host', { timeout: 90_000 }
   test('connections are dropped over and over, and every byte arrives exactly once', async () => {
     const ref = newRef();
     const lines = 60_000;
-    const script = `for i in $(seq 6); do seq -f "line %.0f" $(((i - 1) * 10000 + 1)) $((i * 10000)); sleep 0.5; done`;
+    const enough = `/tmp/${ref.runId}`;
+    // The last lines wait for the losses, however long a connection takes.
+    const script = `for i in $(seq 6); do
+  until [ $i -lt 6 ] || [ -e ${enough} ]; do sleep 0.1; done
+  seq -f "line %.0f" $(((i - 1) * 10000 + 1)) $((i * 10000)); sleep 0.5
+done; rm ${enough}`;
     await startDetached(c, ref, { ...base, script });
     const chunks: Buffer[] = [];
     let taken = 0;
@@ -178,7 +183,8 @@ describe.runIf(labWanted)('detached commands on a lab host', { timeout: 90_000 }
     let end: DetachedEnd | null = null;
     while (!end) {
       const own = await connect(labTarget('ops'));
-      const drop = setTimeout(() => labDo('drop-ssh', labHostName()), 700);
+      if (losses === 3) await own.must(`touch ${enough}`, { deadlineMs: 20_000 });
+      const drop = losses < 3 ? setTimeout(() => labDo('drop-ssh', labHostName()), 700) : undefined;
       try {
         end = await followDetached(own, ref, {
           fromByte: taken,
@@ -196,11 +202,11 @@ describe.runIf(labWanted)('detached commands on a lab host', { timeout: 90_000 }
         own.close();
       }
     }
+    c = await connect(labTarget('deploy', 'password'));
     const expected = Array.from({ length: lines }, (_, i) => `line ${i + 1}\n`).join('');
-    expect(losses).toBeGreaterThan(1);
+    expect(losses).toBe(3);
     expect(Buffer.concat(chunks).toString() === expected).toBe(true);
     expect(end).toEqual({ kind: 'exited', exitCode: 0, bytes: expected.length, failed: null });
-    c = await connect(labTarget('deploy', 'password'));
     // a dropped follower leaves no process behind
     await expect.poll(() => sh('pgrep -c -x tail || true'), { timeout: 5_000 }).toBe('0\n');
   });

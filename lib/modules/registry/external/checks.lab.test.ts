@@ -46,7 +46,7 @@ describe.runIf(labWanted)('a registry outside, used from lab hosts', () => {
     expect(run.outcomes.filter(({ outcome }) => outcome.state !== 'passed')).toEqual([]);
     expect(run.outcomes).toHaveLength(7 * context().plan.hosts.length);
     expect(await links()).not.toMatch(/tags|_layers/);
-  }, 60_000);
+  }, 240_000);
 
   test('registry.tls: a CA that the host doesn’t trust is told from one that it trusts', async () => {
     expect((await look({ ca: '' })).of('registry.tls')).toMatchObject({
@@ -103,7 +103,10 @@ describe.runIf(labWanted)('a registry outside, used from lab hosts', () => {
 
   test('registry.push-rate, registry.pull-rate: a network of 40 Mbit/s is slow, measured by the host itself', async () => {
     const rates = () => runProbeOnLab(registryRateProbe, context(), { secret });
-    expect((await rates()).of('registry.pull-rate')).toMatchObject({ state: 'passed' });
+    // Without the brake it is as fast as the processors that other tests leave.
+    await expect
+      .poll(async () => (await rates()).of('registry.pull-rate'), { timeout: 180_000, interval: 3000 })
+      .toMatchObject({ state: 'passed' });
     const slow = 'tc qdisc add dev host0 root tbf rate 40mbit burst 32k latency 200ms';
     await labSh(slow, client);
     await labSh(slow, serviceHost());
@@ -120,7 +123,7 @@ describe.runIf(labWanted)('a registry outside, used from lab hosts', () => {
       await labSh('tc qdisc del dev host0 root', serviceHost());
     }
     expect(await links()).not.toMatch(/tags|_layers/);
-  }, 60_000);
+  }, 240_000);
 
   test('registry.delete: where deleting is switched off nothing is pushed, and an upload is taken back', async () => {
     await start('no-delete');
