@@ -24,24 +24,26 @@ bundle_source() {
 packages_folder() {
   local base=$1 name=$2 out apt source
   shift 2
-  apt=$cache/apt-$name
+  # kept: to unpack the lists takes longer than the packages
+  apt=$cache/apt
   out=$cache/$name-$(printf '%s\n' "$base" "$@" | sha256sum | cut -c1-12)
   # labs share the cache: two that download into it at a time delete each other's lists
   exec 6> "$cache/packages.lock"
   flock 6
   if [ ! -d "$out" ]; then
     echo "downloading packages: $name" >&2
-    rm -rf "$apt" "$out.new"
+    rm -rf "$out.new"
     mkdir -p "$apt/lists/partial" "$apt/cache" "$out.new/partial"
     source=$(mirror)
     echo "deb [signed-by=$base/usr/share/keyrings/debian-archive-keyring.gpg] $source bookworm main" > "$apt/sources.list"
     local options=(-qq -o "Dir::Etc::sourcelist=$apt/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$apt/lists"
-      -o "Dir::State::status=$base/var/lib/dpkg/status" -o "Dir::State::extended_states=$apt/extended_states" -o "Dir::Cache=$apt/cache" -o "Dir::Cache::archives=$out.new"
+      -o "Dir::State::status=$base/var/lib/dpkg/status" -o "Dir::State::extended_states=$apt/extended_states" -o "Dir::Cache=$apt/cache" -o Dir::Cache::srcpkgcache=srcpkgcache.bin
+      -o "Dir::Cache::archives=$out.new"
       -o APT::Architecture=amd64 -o APT::Architectures=amd64 -o APT::Sandbox::User=root -o Debug::NoLocking=1
       -o Acquire::Languages=none -o APT::Install-Recommends=0)
     { apt-get "${options[@]}" update && apt-get "${options[@]}" -y --download-only install "$@"; } < /dev/null 6>&- > "$cache/$name.log" 2>&1 ||
       { tail -5 "$cache/$name.log" >&2; die "apt-get failed, see $cache/$name.log"; }
-    rm -rf "$out.new/partial" "$out.new/lock" "$apt"
+    rm -rf "$out.new/partial" "$out.new/lock"
     mv "$out.new" "$out"
   fi
   exec 6>&-

@@ -43,6 +43,8 @@ make_disk() {
   echo "nameserver $net.1" > "$new/etc/resolv.conf"   # nothing answers there, and says so at once
   # left empty, systemd takes the machine's own DMI id for it: the same on every host
   tr -d - < /proc/sys/kernel/random/uuid > "$new/etc/machine-id"
+  # the usual 3072 bits would be half the processor time of a new host
+  ssh-keygen -q -t rsa -b 2048 -N '' -f "$new/etc/ssh/ssh_host_rsa_key"
   ssh-keygen -A -f "$new" > /dev/null
   for u in root ops deploy plain; do
     jq -r ".$u" "$dir/keys/passwords.json" | openssl passwd -6 -stdin | sed "s|.*|s#^$u:[^:]*:#$u:&:#|" | sed -i -f - "$new/etc/shadow"
@@ -71,7 +73,10 @@ share_processors() { # ROOT
       echo "spec:"
       echo "  containers:"
       echo "  - name: $part"
-      echo "    env: [{name: GOGC, value: '300'}, {name: GOMAXPROCS, value: '1'}]"
+      echo "    env:"
+      printf "    - {name: %s, value: '%s'}\n" GOGC 300 GOMAXPROCS 1
+      # half as many wake-ups; a lost leader is missed after the same second
+      [ $part != etcd ] || echo "    - {name: ETCD_HEARTBEAT_INTERVAL, value: '200'}"
       # kubeadm would wait 10 s or 20 for each that starts, with as much patience in all
       echo "    startupProbe: {initialDelaySeconds: 2, periodSeconds: 2, failureThreshold: 124}"
       # kubelet would ask every second

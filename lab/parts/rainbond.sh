@@ -5,8 +5,10 @@ rainbond_versions='6.9.3 6.9.8 5.17.3'   # 6.9.8 has images alone, as upstream's
 standin_image=docker.io/lab/standin:1   # for `lab shared-storage`
 
 go_command() { command -v go || { [ ! -x /usr/local/go/bin/go ] || echo /usr/local/go/bin/go; }; }
+# Most of its time is the standard library's, on a machine that never built it: without inlining and debug data that is far less.
 go_build() { # FOLDER PROGRAM
-  (cd "$1" && CGO_ENABLED=0 GOARCH=amd64 GOFLAGS='-buildvcs=false -trimpath' GOTOOLCHAIN=local "$(go_command)" build -ldflags '-s -w' -o "$2" .) >&2
+  (cd "$1" && CGO_ENABLED=0 GOARCH=amd64 GOFLAGS='-buildvcs=false -trimpath' GOTOOLCHAIN=local GOGC=400 \
+    "$(go_command)" build -gcflags=all='-l -dwarf=false' -ldflags '-s -w' -o "$2" .) >&2
 }
 
 # IMAGES VERSION: upstream's names, all for the same small image
