@@ -1,4 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -23,16 +25,23 @@ export type RunningConsole = {
   stop: (page?: Page) => Promise<void>;
 };
 
+/**
+ * Below the ports that the system hands out: one of those could go to any connection in the seconds before a console listens, or
+ * between its end and its next start. Each of the two workers has its own.
+ */
 export async function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once('error', reject);
-    server.listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      if (address === null || typeof address === 'string') return reject(new Error('no port'));
-      server.close(() => resolve(address.port));
-    });
-  });
+  const first = 20_000 + 5000 * (Number(process.env.TEST_PARALLEL_INDEX ?? 0) % 2);
+  for (;;) {
+    const port = randomInt(first, first + 5000);
+    const server = createServer().listen(port, '127.0.0.1');
+    const error = await once(server, 'listening').then(
+      () => null,
+      (cause: NodeJS.ErrnoException) => cause,
+    );
+    await new Promise((resolve) => server.close(resolve));
+    if (!error) return port;
+    if (error.code !== 'EADDRINUSE') throw error;
+  }
 }
 
 function exited(child: ChildProcess): Promise<void> {
