@@ -40,8 +40,10 @@ export default defineConfig({
     {
       name: 'lab',
       testMatch: /\.lab\.spec\.ts$/,
-      // Hosts often wait, for each other and for what Kubernetes gives a lost one: two files at a time use that.
-      timeout: 15 * 60_000,
+      // Only what hangs should meet these. Beside another cluster, on slow processors, all takes four times as long.
+      timeout: 30 * 60_000,
+      expect: { timeout: 120_000 },
+      use: { actionTimeout: 120_000 },
     },
   ],
 });

@@ -23,7 +23,6 @@ let running: RunningConsole;
 let page: Page;
 
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(10 * 60_000);
   await lab.run('bundle', 'standin');
   facts = await lab.fresh(1);
   running = await startConsole();
@@ -50,29 +49,29 @@ test('a wrong password is said at the host', async () => {
   await pasteHosts(page, `node1 ${facts.hosts[0]?.address}`);
   await newCredential(page, { name: 'wrong-password', password: 'not this' });
   await checkHosts(page);
-  await page.getByRole('button', { name: 'Accept node1' }).click({ timeout: 30_000 });
-  await expect(page.getByText(/root is not let in/)).toBeVisible({ timeout: 30_000 });
+  await page.getByRole('button', { name: 'Accept node1' }).click();
+  await expect(page.getByText(/root is not let in/)).toBeVisible();
 });
 
 test('a user without sudo is said at the host', async () => {
   await newCredential(page, { name: 'plain', password: password('plain') });
   await signInAs('plain');
   await checkHosts(page);
-  await expect(page.getByText(/plain may not become root with sudo/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/plain may not become root with sudo/)).toBeVisible();
 });
 
 test('a user whose sudo asks for a password, with quotes and more in it, is let in', async () => {
   await newCredential(page, { name: 'deploy', password: password('deploy') });
   await signInAs('deploy');
   await checkHosts(page);
-  await expect(page.getByText(/vCPU/).first()).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/vCPU/).first()).toBeVisible();
 });
 
 test('an address where nobody answers is said at the host', async () => {
   const address = facts.hosts[0]?.address ?? '';
   await field(page, 'hosts.0.address').fill(address.replace(/\.\d+$/, '.251'));
   await checkHosts(page);
-  await expect(page.getByText(/no route to|does not answer/).first()).toBeVisible({ timeout: 40_000 });
+  await expect(page.getByText(/no route to|does not answer/).first()).toBeVisible();
   await field(page, 'hosts.0.address').fill(address);
 });
 
@@ -88,23 +87,22 @@ test('a VIP outside the subnet that the host is in is an error at the VIP', asyn
 });
 
 test('a step that finds no space names what is needed, and goes on when retried', async () => {
-  test.setTimeout(5 * 60_000);
   await newCredential(page, { name: 'root', password: facts.ssh.password });
   await signInAs('root');
   await checkHosts(page);
-  await expect(page.getByText(/vCPU/).first()).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/vCPU/).first()).toBeVisible();
   // The older VRRP, with its password: the install on three hosts takes the newer one.
   await openStep(page, 'Entry');
   await page.getByRole('radio', { name: /^VRRP version 2/ }).click();
   await overridesAndArtifacts(page, facts);
   await lab.ssh('node1', 'mkdir -p /var/lib/slipway && mount -t tmpfs -o size=24m tmpfs /var/lib/slipway');
   await page.goto(`${page.url().split('?')[0]}/review`);
-  await expect(page.getByRole('button', { name: 'Install on 1 host' })).toBeEnabled({ timeout: 30_000 });
+  await expect(page.getByRole('button', { name: 'Install on 1 host' })).toBeEnabled();
   await install(page);
   await expect(
     page.getByRole('heading', { name: /^(Container runtime|kubelet and kubeadm) failed on node1$/ }),
   ).toBeVisible({
-    timeout: 4 * 60_000,
+    timeout: 15 * 60_000,
   });
   await expect(page.getByText('no space left', { exact: true })).toBeVisible();
   await expect(
@@ -115,7 +113,6 @@ test('a step that finds no space names what is needed, and goes on when retried'
 });
 
 test('a failed script names its command, and the first attempt stays beside the retry', async () => {
-  test.setTimeout(5 * 60_000);
   // A folder where a program belongs: the archive can't be unpacked over it.
   // Somebody may still be looking into the full file system, a moment after the run has failed.
   await lab.ssh('node1', 'for i in $(seq 50); do umount /var/lib/slipway && break; sleep 0.2; done');
@@ -125,7 +122,7 @@ test('a failed script names its command, and the first attempt stays beside the 
     .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on node1)$/ })
     .first()
     .click();
-  await expect(page.getByText('A command of its script ended with an error.')).toBeVisible({ timeout: 4 * 60_000 });
+  await expect(page.getByText('A command of its script ended with an error.')).toBeVisible({ timeout: 15 * 60_000 });
   await expect(page.getByText('Failing command')).toBeVisible();
   await expect(page.getByText(/tar /).first()).toBeVisible();
   await lab.ssh('node1', 'rm -rf /usr/local/bin/ctr');
@@ -133,21 +130,20 @@ test('a failed script names its command, and the first attempt stays beside the 
     .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on node1)$/ })
     .first()
     .click();
-  await expect(page.getByText(/attempt [23]/).first()).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/attempt [23]/).first()).toBeVisible();
   await expect(page.getByLabel(/, attempt 1 failed after /).first()).toBeAttached();
 });
 
 test('a cancelled run stops, and says that what is done stays', async () => {
   await page.getByRole('button', { name: 'Cancel run' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel run on 1 host' }).click();
-  await expect(page.getByRole('heading', { name: 'Run cancelled' })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('heading', { name: 'Run cancelled' })).toBeVisible();
   await expect(page.getByText(/steps were done and stay on the hosts/)).toBeVisible();
 });
 
 test('the cancelled run goes on to its end, and the attempts that failed stay in its log', async () => {
-  test.setTimeout(6 * 60_000);
   await page.getByRole('button', { name: 'Resume run' }).click();
-  await endsWell(page, page.getByText('Kubernetes runs on 1 node'), 5 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 1 node'), 20 * 60_000);
   expect((await lab.kubectl('node1', "get nodes --no-headers | awk '{print $2}'")).trim()).toBe('Ready');
   await expect(page.getByLabel(/, attempt 1 failed after /).first()).toBeAttached();
   await readLikeAPerson(page, await expectWholeLog(page), 'node1');
@@ -169,9 +165,7 @@ test('a changed host key is a hard stop with both fingerprints', async () => {
   await lab.ssh('node1', 'rm -f /etc/ssh/ssh_host_*; ssh-keygen -q -A; systemctl restart ssh');
   await page.goto(planPage());
   await checkHosts(page);
-  await expect(page.getByText(/node1 shows another key than the one that was accepted/)).toBeVisible({
-    timeout: 30_000,
-  });
+  await expect(page.getByText(/node1 shows another key than the one that was accepted/)).toBeVisible();
   const shown = await page.getByText(/SHA256:/).allInnerTexts();
   const after = (await lab.facts(1)).hosts[0]?.hostKeys ?? [];
   const shows = (keys: { fingerprint: string }[]) =>

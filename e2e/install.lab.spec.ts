@@ -52,7 +52,6 @@ let kubeconfig = '';
 const breaksAll = process.env.SLIPWAY_E2E_BREAK === '1';
 
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(10 * 60_000);
   await lab.run('bundle', 'standin');
   facts = await lab.fresh(3);
   upstream = await labUpstream(facts);
@@ -92,16 +91,15 @@ test('the review shows what will run on each host, with the overrides merged', a
 });
 
 test('the install ends by itself though the console is killed and every SSH connection cut', async () => {
-  test.setTimeout(20 * 60_000);
   upstream.asked();
   upstream.misbehave({ path: 'amd64/kubelet', kind: 'cut', after: 20_000_000, times: 1 });
   await install(page);
   await scrollUpAndBack(page);
   // The moment at which most can go wrong: the first control plane is there, and another is joining it.
-  await expect.poll(() => acts('node1', 'kubeadm-init', 'ended'), { timeout: 8 * 60_000 }).toHaveLength(1);
+  await expect.poll(() => acts('node1', 'kubeadm-init', 'ended'), { timeout: 15 * 60_000 }).toHaveLength(1);
   await expect
     .poll(async () => [...(await acts('node2', 'join-*', 'running')), ...(await acts('node3', 'join-*', 'running'))], {
-      timeout: 3 * 60_000,
+      timeout: 15 * 60_000,
       intervals: [200],
     })
     .not.toEqual([]);
@@ -110,15 +108,15 @@ test('the install ends by itself though the console is killed and every SSH conn
   await running.restart();
   expect(running.output().slice(before)).toContain('PostgreSQL taken over, it was still running');
   const lines = await lastStored(page);
-  await expect.poll(() => lastStored(page), { timeout: 60_000 }).toBeGreaterThan(lines);
+  await expect.poll(() => lastStored(page)).toBeGreaterThan(lines);
   // The first lines of a new console may come before it has a connection that could be cut: cut until one was.
   const lost = async () => {
     await lab.run('drop-ssh');
     await page.waitForTimeout(1500);
     return (await linesInPage(page)).filter(({ text }) => /^connection to node\d lost/.test(text)).length;
   };
-  await expect.poll(lost, { timeout: 60_000, intervals: [500] }).toBeGreaterThan(0);
-  await endsWell(page, succeeded(), 10 * 60_000);
+  await expect.poll(lost, { intervals: [500] }).toBeGreaterThan(0);
+  await endsWell(page, succeeded(), 20 * 60_000);
   // What had arrived before the cut wasn't fetched again.
   expect(upstream.asked().filter((request) => request.includes('amd64/kubelet'))).toEqual([
     expect.stringMatching(/kubelet 200$/),
@@ -206,9 +204,9 @@ test('nothing of the run’s secrets is left on the hosts or in the log', async 
 test('running the finished install again changes nothing', async () => {
   const before = await startedUnits();
   await page.goto(page.url().replace(/\/runs\/.*/, '/review'));
-  await expect(page.getByRole('button', { name: 'Run again on 3 hosts' })).toBeEnabled({ timeout: 30_000 });
+  await expect(page.getByRole('button', { name: 'Run again on 3 hosts' })).toBeEnabled();
   const pressed = await install(page);
-  await expect(page.getByText('Nothing had to be changed')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText('Nothing had to be changed')).toBeVisible();
   console.log(`second run: ${((Date.now() - pressed) / 1000).toFixed(1)} s (wanted: under 20 s)`);
   await expect(page.getByText(/^All \d+ steps were up to date\./)).toBeVisible();
   expect(await startedUnits()).toEqual(before);
@@ -247,7 +245,6 @@ test('preflight on the installed cluster finds nothing that blocks: its ports, i
 });
 
 test('the cluster survives the loss of the host that holds the VIP', async () => {
-  test.setTimeout(5 * 60_000);
   const failover = await lab.failover();
   console.log(`outage: readyz ${failover.readyz.outageMs} ms, writes ${failover.write.outageMs} ms`);
   expect(failover.vipNow).not.toBeNull();
@@ -279,7 +276,6 @@ const ends = (good: Locator, seconds: number) =>
   breaksAll ? breakOff(page, running, seconds, good) : endsWell(page, good, 40 * 60_000);
 
 test('a control plane that is lost with its disk is replaced, once the new key is accepted', async () => {
-  test.setTimeout(8 * 60_000);
   const name = 'node3';
   await reviewRemoval(page, planAddress(page), name);
   await whileWriting('a host is replaced', await announced(), async () => {
@@ -296,31 +292,28 @@ test('a control plane that is lost with its disk is replaced, once the new key i
 });
 
 test('a worker joins the finished cluster in a later run, and what was done before is left alone', async () => {
-  test.setTimeout(6 * 60_000);
   await lab.run('up', 'node4');
   const [added] = (await lab.facts(4)).hosts.slice(-1);
   await addHost(page, 'node4', added?.address ?? '', ['worker']);
   const before = await lab.ssh('node1', 'stat -c %Y /etc/kubernetes/pki/ca.crt');
   await review(page);
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'), 5 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'), 20 * 60_000);
   expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready', 'node4 Ready']);
   expect(await lab.ssh('node1', 'stat -c %Y /etc/kubernetes/pki/ca.crt')).toBe(before);
 });
 
 test('a worker that was installed anew joins again at once, though Kubernetes still takes it for Ready', async () => {
-  test.setTimeout(6 * 60_000);
   await lab.run('down', 'node4');
   await lab.run('up', 'node4');
   await acceptAnew(page, await lab.facts(4), 'node4');
   await review(page);
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'), 5 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'), 20 * 60_000);
   expect(await lab.ssh('node4', 'systemctl is-active kubelet')).toBe('active\n');
 });
 
 test('the worker leaves; a budget holds it up, and says so, until its pods are healthy', async () => {
-  test.setTimeout(8 * 60_000);
   const held = await heldPods('node4', 'node2');
   await reviewRemoval(page, planAddress(page), 'node4');
   await whileWriting('a host leaves', await announced(), async () => {
@@ -348,7 +341,6 @@ const served = () =>
   );
 
 test('certificates that end tomorrow are renewed from the cluster’s page, though console and host die at a random point', async () => {
-  test.setTimeout(12 * 60_000);
   for (const { name } of facts.hosts)
     await lab.ssh(
       name,
@@ -357,7 +349,7 @@ test('certificates that end tomorrow are renewed from the cluster’s page, thou
        kubeadm certs renew apiserver --config short.yaml; kubeadm certs renew etcd-server --config short.yaml`,
     );
   await page.goto(`${planAddress(page)}/cluster`);
-  await expect(page.getByText('Certificates expire tomorrow')).toBeVisible({ timeout: 3 * 60_000 });
+  await expect(page.getByText('Certificates expire tomorrow')).toBeVisible({ timeout: 15 * 60_000 });
   const before = await served();
   expect(before.join()).toContain('Certificate will expire');
   await page.getByRole('link', { name: 'Renew certificates', exact: true }).click();
@@ -376,7 +368,6 @@ test('certificates that end tomorrow are renewed from the cluster’s page, thou
 });
 
 test('a snapshot of etcd comes to the console, and can’t be read there or on a host', async () => {
-  test.setTimeout(3 * 60_000);
   const secret = 'whoever-reads-this-has-the-snapshot';
   await lab.kubectl('node1', `create secret generic before --from-literal=word=${secret}`);
   const row = await backUpEtcd(page, planAddress(page));
@@ -392,7 +383,6 @@ test('a snapshot of etcd comes to the console, and can’t be read there or on a
 });
 
 test('etcd is wrecked on every host; the whole cluster goes back to the snapshot, and works', async () => {
-  test.setTimeout(12 * 60_000);
   await lab.kubectl('node1', 'create configmap later --from-literal=a=b');
   await lab.kubectl('node1', 'delete secret before');
   for (const { name } of facts.hosts)
@@ -412,7 +402,7 @@ test('etcd is wrecked on every host; the whole cluster goes back to the snapshot
     await lab.kubectl('node1', `-n kube-system rollout status ${owner} --timeout=120s`);
   for (const { name } of facts.hosts)
     expect(await lab.ssh(name, 'ls /var/lib/slipway/etcd /var/lib/etcd')).not.toMatch(/sealed|slipway-new|unfinished/);
-  await expect.poll(lab.nodes, { timeout: 2 * 60_000 }).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
+  await expect.poll(lab.nodes).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
 });
 
 test('snapshots are taken by schedule once it is on', async () => {
@@ -425,11 +415,10 @@ test('snapshots are taken by schedule once it is on', async () => {
 });
 
 test('etcd is defragmented from the same page', async () => {
-  test.setTimeout(4 * 60_000);
   await page.goto(`${planAddress(page)}/cluster`);
   await page.getByRole('link', { name: 'Defragment etcd…' }).click();
   await page.getByRole('button', { name: 'Defragment now' }).click();
-  await endsWell(page, page.getByText('etcd is defragmented'), 3 * 60_000);
+  await endsWell(page, page.getByText('etcd is defragmented'), 20 * 60_000);
 });
 
 test('Kubernetes gets its next minor version, once a bundle has it', async () => {
@@ -448,16 +437,16 @@ test('Kubernetes gets its next minor version, once a bundle has it', async () =>
   await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled();
   await artifacts(page, facts);
   await upgradePage();
-  await expect(page.getByText(/none of it is a next step/).first()).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/none of it is a next step/).first()).toBeVisible();
   await page.goto(plan);
   await artifacts(page, { ...facts, bundle: next ?? '' });
   await upgradePage();
-  await expect(page.getByText(/there is no way back to v1\.36\.3/)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/there is no way back to v1\.36\.3/)).toBeVisible();
   await expect(page.getByText(/^etcd 3\.6\.8 gets a newer patch/)).toBeVisible();
   await expect(page.getByText(`registry.k8s.io/kube-apiserver:${nextVersion}`, { exact: true })).toBeVisible();
   const accept = page.getByRole('checkbox', { name: 'I accept the risks that are listed here' });
   if (await accept.isVisible()) await accept.check();
-  await expect(page.getByRole('button', { name: 'Upgrade Kubernetes…' })).toBeEnabled({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: 'Upgrade Kubernetes…' })).toBeEnabled();
   await whileWriting('the next minor version', await announced(), async () => {
     await startTyped(page, 'Upgrade Kubernetes…', 'lab', 'Upgrade lab');
     await ends(page.getByText(`The cluster runs Kubernetes ${nextVersion}`), 400);
@@ -470,9 +459,8 @@ test('Kubernetes gets its next minor version, once a bundle has it', async () =>
 });
 
 test('the plan says what the cluster is now, and an install leaves it alone', async () => {
-  test.setTimeout(6 * 60_000);
   await page.goto(`${planAddress(page)}/cluster`);
-  await expect(page.locator('[data-node="node3"]')).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator('[data-node="node3"]')).toBeVisible();
   await expect(page.getByText('The plan was changed after it was installed')).toHaveCount(0);
   await page.goto(planAddress(page));
   await review(page);
@@ -480,7 +468,7 @@ test('the plan says what the cluster is now, and an install leaves it alone', as
   await endsWell(
     page,
     page.getByText('Nothing had to be changed').or(page.getByText(/^Kubernetes runs on/)),
-    5 * 60_000,
+    20 * 60_000,
   );
   expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
 });

@@ -129,7 +129,7 @@ export async function checkHosts(page: Page): Promise<void> {
 async function acceptHostKeys(page: Page, facts: LabFacts): Promise<void> {
   await checkHosts(page);
   const accept = page.getByRole('button', { name: `Accept all ${facts.hosts.length}` });
-  await expect(accept).toBeVisible({ timeout: 30_000 });
+  await expect(accept).toBeVisible({ timeout: 120_000 });
   for (const host of facts.hosts) {
     const shown = await page.getByText(/SHA256:/).allInnerTexts();
     expect(host.hostKeys.some((key) => shown.some((text) => text.includes(key.fingerprint)))).toBe(true);
@@ -142,7 +142,7 @@ async function acceptHostKeys(page: Page, facts: LabFacts): Promise<void> {
 export async function factsRead(page: Page, host: string): Promise<void> {
   const row = page.getByRole('listitem', { name: host, exact: true });
   // The row's text says why, where nothing was read.
-  await expect(row).toContainText('vCPU', { timeout: 90_000 });
+  await expect(row).toContainText('vCPU', { timeout: 120_000 });
 }
 
 /** One more host in the open plan, with its key accepted. */
@@ -159,7 +159,7 @@ export async function addHost(page: Page, name: string, address: string, roles: 
   const accept = page.getByRole('button', { name: `Accept ${name}` });
   await expect(accept).toBeVisible();
   // Each answer of another host moves the rows below it.
-  await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled({ timeout: 90_000 });
+  await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled({ timeout: 120_000 });
   await accept.click();
   await factsRead(page, name);
   await saved(page);
@@ -184,7 +184,7 @@ export async function acceptAnew(page: Page, facts: LabFacts, name: string): Pro
   const accept = page.getByRole('button', { name: `Accept ${name}` });
   await expect(accept).toBeVisible();
   // Each answer of another host moves the rows below it.
-  await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled({ timeout: 90_000 });
+  await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled({ timeout: 120_000 });
   await accept.click();
   await factsRead(page, name);
   await saved(page);
@@ -200,7 +200,7 @@ export async function openStep(page: Page, name: string): Promise<void> {
 }
 
 export async function saved(page: Page): Promise<void> {
-  await expect(page.getByText(/^Saved .* · revision \d+$/)).toBeVisible({ timeout: 15_000 });
+  await expect(page.getByText(/^Saved .* · revision \d+$/)).toBeVisible({ timeout: 120_000 });
 }
 
 /** Three lab hosts, their key accepted, VIP, overrides and bundle: a plan that can be installed. */
@@ -242,10 +242,10 @@ export async function planOfExisting(page: Page, facts: LabFacts, nodes: number)
   await dialog.getByRole('button', { name: 'Read the cluster' }).click();
   await dialog.getByRole('button', { name: /^Accept / }).click();
   const found = dialog.getByRole('region', { name: 'What was found' });
-  await expect(found.getByRole('heading')).toContainText(`${nodes} node`, { timeout: 30_000 });
+  await expect(found.getByRole('heading')).toContainText(`${nodes} node`, { timeout: 120_000 });
   await expect(found).toContainText('helm runs here');
   await dialog.getByRole('button', { name: 'Create plan' }).click();
-  await page.waitForURL(/\/plans\/[0-9a-f-]{36}/, { timeout: 30_000 });
+  await page.waitForURL(/\/plans\/[0-9a-f-]{36}/, { timeout: 120_000 });
 }
 
 async function hostsForLab(page: Page, facts: LabFacts, name: string): Promise<void> {

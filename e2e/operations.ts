@@ -15,7 +15,7 @@ export async function clusterOfThree(page: Page, ownerLink: string, facts: LabFa
   await planForLab(page, facts);
   await review(page);
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 9 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 20 * 60_000);
   return planAddress(page);
 }
 
@@ -24,7 +24,7 @@ export async function backUpEtcd(page: Page, plan: string) {
   await page.goto(`${plan}/cluster`);
   await page.getByRole('link', { name: 'Back up etcd…' }).click();
   await page.getByRole('button', { name: 'Back up now' }).click();
-  await endsWell(page, page.getByText('The console has the snapshot'), 2 * 60_000);
+  await endsWell(page, page.getByText('The console has the snapshot'), 20 * 60_000);
   await page.goto(`${plan}/cluster`);
   return page.locator('[data-snapshot]').first();
 }
@@ -35,7 +35,7 @@ export async function startTyped(page: Page, button: string, name: string, confi
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill(name);
   await dialog.getByRole('button', { name: confirm }).click();
-  await page.waitForURL(/\/runs\/\d+/, { timeout: 30_000 });
+  await page.waitForURL(/\/runs\/\d+/);
 }
 
 /** The cluster goes back to its newest snapshot. */
@@ -53,11 +53,11 @@ export async function startRestore(page: Page, plan: string, name: string): Prom
 export async function reviewRemoval(page: Page, plan: string, host: string): Promise<void> {
   await page.goto(`${plan}/cluster`);
   await page.getByRole('link', { name: 'Remove a host…' }).click();
-  await expect(page.getByText('Choose a host, then press')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('Choose a host, then press')).toBeVisible();
   await page.getByRole('combobox', { name: 'Host' }).click();
   await page.getByRole('option', { name: new RegExp(`^${host} `) }).click();
   await page.getByRole('button', { name: 'Show what will run' }).click();
-  await expect(page.getByRole('heading', { name: 'What happens, in this order' })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole('heading', { name: 'What happens, in this order' })).toBeVisible();
 }
 
 export async function startRemoval(page: Page, name: string, host: string): Promise<void> {
@@ -101,14 +101,14 @@ metadata: {name: held}
 spec: {minAvailable: 1, selector: {matchLabels: {app: held}}}
 `);
   const pods = () => lab.kubectl(other, "get pods --no-headers -o wide | awk '{print $2, $7}' | sort");
-  await expect.poll(pods, { timeout: 90_000 }).toBe(`0/1 ${other}\n1/1 ${host}\n1/1 ${host}\n`);
+  await expect.poll(pods).toBe(`0/1 ${other}\n1/1 ${host}\n1/1 ${host}\n`);
   await lab.kubectl(other, `uncordon ${other}`);
   return {
     /** Once the run's page has named the budget, a healthy pod lets the others go. */
     async released(page) {
       const told = async () => (await linesInPage(page)).map(({ text }) => text).join('\n');
       await expect
-        .poll(told, { timeout: 3 * 60_000 })
+        .poll(told, { timeout: 15 * 60_000 })
         .toMatch(
           /default\/held-\S+ is held back; budgets there that allow nothing now: held \(1 pods healthy, 1 needed\)/,
         );

@@ -41,7 +41,6 @@ const ways = [
 const addressOf = (name: string) => facts.hosts.find((host) => host.name === name)?.address ?? '';
 
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(10 * 60_000);
   await lab.run('bundle', 'standin');
   facts = await lab.fresh(3);
   installed = new InstalledPackage(path.resolve(facts.bundle));
@@ -55,7 +54,6 @@ test.afterAll(async () => {
 });
 
 test('the package is made, and holds nothing of tests, lab and docs', async () => {
-  test.setTimeout(5 * 60_000);
   file = installed.pack();
   expect(path.dirname(file)).toBe(installed.folder());
   const listed = installed.run('tar', '-tzf', file).stdout.split('\n');
@@ -118,10 +116,9 @@ test('it starts, keeps its data in the home folder, and a person signs up', asyn
   await newEmptyPlan(page, 'inside');
 });
 
-const accept = (name: string) => page.getByRole('button', { name }).click({ timeout: 30_000 });
+const accept = (name: string) => page.getByRole('button', { name }).click();
 
 test('two jump hosts are passed in their order, the key of each accepted by itself', async () => {
-  test.setTimeout(3 * 60_000);
   for (const { host, user, from } of ways)
     await lab.ssh(
       host,
@@ -133,7 +130,7 @@ test('two jump hosts are passed in their order, the key of each accepted by itse
   await checkHosts(page);
   await accept('Accept node1');
   // From where the console stands the host is there, and lets it in by no means.
-  await expect(page.getByText(/deploy is not let in/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/deploy is not let in/)).toBeVisible();
   await page.getByRole('button', { name: 'More about node1' }).click();
   for (const [index, name] of ['node2', 'node3'].entries()) {
     await page.getByRole('button', { name: /^Add a(nother)? jump host$/ }).click();
@@ -156,14 +153,13 @@ test('two jump hosts are passed in their order, the key of each accepted by itse
 });
 
 test('the install runs to its end through both, and the cluster is watched through them', async () => {
-  test.setTimeout(8 * 60_000);
   await openStep(page, 'Entry');
   await field(page, 'entry.api.address').fill(facts.vip);
   await overridesAndArtifacts(page, { ...facts, bundle: installed.folder('bundle') });
   await page.goto(`${page.url().split('?')[0]}/review`);
-  await expect(page.getByRole('button', { name: 'Install on 1 host' })).toBeEnabled({ timeout: 30_000 });
+  await expect(page.getByRole('button', { name: 'Install on 1 host' })).toBeEnabled();
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes runs on 1 node'), 6 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 1 node'), 20 * 60_000);
   const lines = await expectWholeLog(page);
   // Kubernetes' own words came by the same way.
   expect(lines.some(({ text }) => /node1.*Ready/.test(text))).toBe(true);
@@ -200,5 +196,5 @@ test('a backup brings everything back after its data were deleted, and the clust
   await expect(page.getByText('Kubernetes runs on 1 node')).toBeVisible();
   await expectWholeLog(page);
   await page.goto(`${running.url}${run.replace(/\/runs\/.*/, '/cluster')}`);
-  await expect(page.getByRole('region', { name: 'Nodes' }).getByText('1 of 1 ready')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole('region', { name: 'Nodes' }).getByText('1 of 1 ready')).toBeVisible();
 });

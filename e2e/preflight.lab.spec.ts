@@ -19,7 +19,6 @@ let errors: string[];
 let planUrl: string;
 
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(10 * 60_000);
   await lab.run('bundle', 'standin');
   facts = await lab.fresh(3);
   running = await startConsole();
@@ -68,7 +67,7 @@ const blocking = ({ results }: Report) =>
 /** Until it is over, in seconds. */
 async function ended(): Promise<number> {
   const began = Date.now();
-  await expect(atWork()).toBeHidden({ timeout: 100_000 });
+  await expect(atWork()).toBeHidden();
   await expect(again()).toBeEnabled();
   return (Date.now() - began) / 1000;
 }
@@ -100,7 +99,7 @@ const machineId = async (node: string) => (await lab.ssh(node, 'cat /etc/machine
 
 test('the review of a plan that nobody has checked can be installed', async () => {
   await reviewed.goto(`${planUrl}/review`);
-  await expect(reviewed.getByRole('button', { name: 'Install on 3 hosts' })).toBeEnabled({ timeout: 30_000 });
+  await expect(reviewed.getByRole('button', { name: 'Install on 3 hosts' })).toBeEnabled();
 });
 
 test('results come in while it runs, and then all of it has an answer', async () => {
@@ -112,7 +111,7 @@ test('results come in while it runs, and then all of it has an answer', async ()
         const { done, all } = await progress();
         return done > 20 && done < all && (await passed().count()) > 20;
       },
-      { intervals: [100], timeout: 60_000 },
+      { intervals: [100] },
     )
     .toBe(true);
   await expect(atWork()).toBeVisible();
@@ -165,7 +164,7 @@ test('the page says what blocks first, and the same finding of two hosts once', 
 
 test('the server refuses the install, whatever a page from before still offers', async () => {
   await reviewed.getByRole('button', { name: 'Install on 3 hosts' }).click();
-  await expect(reviewed.getByText('5 findings block the install.')).toBeVisible({ timeout: 30_000 });
+  await expect(reviewed.getByText('5 findings block the install.')).toBeVisible();
   await expect(reviewed).toHaveURL(/\/review$/);
   await reviewed.reload();
   await expect(reviewed.getByRole('button', { name: 'Install on 3 hosts' })).toBeDisabled();
@@ -184,7 +183,7 @@ test('a fix shows its script and its change of a file before it starts, and is c
   await page.getByRole('button', { name: 'Fix on 1 host' }).click();
   await page.waitForURL(/\/preflight\?fix=1$/);
   await expect(page.getByRole('link', { name: 'Open run 1' })).toBeVisible();
-  await expect(square('etc-hosts.valid', 'node1')).toHaveAccessibleName(/: passed/, { timeout: 30_000 });
+  await expect(square('etc-hosts.valid', 'node1')).toHaveAccessibleName(/: passed/);
   await expect(group(titles['etc-hosts.valid'])).toHaveCount(0);
   const now = await lab.ssh('node1', 'cat /etc/hosts /etc/hosts.slipway');
   expect(now).toContain('# slipway: 203.0.113.9 node2\n');
@@ -198,7 +197,7 @@ test('one check is checked again, and the others keep their time', async () => {
   await group(titles['port.local.free']).click();
   // One check is over before anybody sees that it runs: what it changes is waited for.
   await detail('Ports of the host’s roles are free').getByRole('button', { name: 'Check again' }).click();
-  await expect(square('port.local.free', 'node3')).toHaveAccessibleName(/: passed/, { timeout: 30_000 });
+  await expect(square('port.local.free', 'node3')).toHaveAccessibleName(/: passed/);
   await ended();
   const after = await exported();
   // Getting there answers for access as well.
@@ -213,7 +212,7 @@ test('one host is checked again, and the others keep their time', async () => {
   await lab.ssh('node2', 'rm -r /etc/kubernetes');
   await group(titles['leftover.k8s']).click();
   await pressed(page.getByRole('button', { name: 'Check node2 again' }));
-  await expect(square('leftover.k8s', 'node2')).toHaveAccessibleName(/: passed/, { timeout: 60_000 });
+  await expect(square('leftover.k8s', 'node2')).toHaveAccessibleName(/: passed/);
   await ended();
   const after = await exported();
   const anew = changed(before, after);
@@ -258,7 +257,7 @@ test('the report leaves as JSON and as a page to print', async () => {
 test('a host that is cut off in the middle turns nothing green, and it ends within its time', async () => {
   await pressed(again());
   await expect
-    .poll(() => square('ssh.reach', 'node3').getAttribute('aria-label'), { timeout: 30_000, intervals: [50] })
+    .poll(() => square('ssh.reach', 'node3').getAttribute('aria-label'), { intervals: [50] })
     .toMatch(/: passed/);
   await lab.run('cut', 'node3');
   // What it said before may be read a moment later.
@@ -284,13 +283,13 @@ test('when all is mended nothing blocks, and the plan can be installed', async (
   await expect(page.getByText(blocked)).toHaveCount(0);
   await page.getByRole('link', { name: 'Review and install' }).click();
   await page.waitForURL(/\/review$/);
-  await expect(page.getByRole('button', { name: 'Install on 3 hosts' })).toBeEnabled({ timeout: 30_000 });
+  await expect(page.getByRole('button', { name: 'Install on 3 hosts' })).toBeEnabled();
 });
 
 test('nothing of a preflight stays on the hosts, and the page threw no error of its own', async () => {
   for (const { name } of facts.hosts) {
     const left = 'ls -d /run/slipway-pr* /tmp/slipway* 2>/dev/null; pgrep -fa "slipway[-_](probe|reap)"; true';
-    await expect.poll(() => lab.ssh(name, left), { timeout: 60_000 }).toBe('');
+    await expect.poll(() => lab.ssh(name, left)).toBe('');
   }
   expect(errors).toEqual([]);
 });

@@ -82,7 +82,7 @@ export async function deployApplication(image = officialImage): Promise<void> {
   expect(manifests).toContain(`host: ${application.host}`);
   await lab.apply('node1', manifests);
   await expect
-    .poll(() => lab.kubectl('node1', "get deployment hello -o 'jsonpath={.status.readyReplicas}'"), { timeout: 60_000 })
+    .poll(() => lab.kubectl('node1', "get deployment hello -o 'jsonpath={.status.readyReplicas}'"), { timeout: 120_000 })
     .toBe('2');
 }
 
@@ -110,8 +110,8 @@ export async function uninstallRainbond(page: Page, plan: string, node = 'node1'
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill(plan);
   await dialog.getByRole('button', { name: /^Uninstall Rainbond/ }).click();
-  await page.waitForURL(/\/runs\/\d+/, { timeout: 30_000 });
-  await endsWell(page, page.getByText('Rainbond is uninstalled'), 5 * 60_000);
+  await page.waitForURL(/\/runs\/\d+/, { timeout: 120_000 });
+  await endsWell(page, page.getByText('Rainbond is uninstalled'), 20 * 60_000);
   const left = await lab.kubectl(
     node,
     'get namespaces,customresourcedefinitions,clusterroles -o name | grep -i -E "rbd-system|rainbond" || true',

@@ -72,7 +72,6 @@ let errors: string[];
 
 test.beforeAll(async ({ browser }) => {
   if (!present) return;
-  test.setTimeout(20 * 60_000);
   await lab.run('bundle', 'real');
   const fresh = await lab.fresh(3);
   facts = { ...fresh, hosts: fresh.hosts.map((host, index) => ({ ...host, name: names[index] ?? host.name })) };
@@ -201,12 +200,11 @@ spec:
   );
   const ready = () =>
     lab.kubectl(stays, "-n rbd-system get daemonset pulled -o 'jsonpath={.status.numberReady}'").catch(String);
-  await expect.poll(ready, { timeout: 2 * 60_000 }).toBe(String(nodes));
+  await expect.poll(ready).toBe(String(nodes));
   await lab.kubectl(stays, '-n rbd-system delete daemonset pulled');
 }
 
 test('an image is pushed to the built-in registry, and every node runs it from there', async () => {
-  test.setTimeout(5 * 60_000);
   // Hosts keep no layers of the images that they were given, so that one comes from outside, as from a developer's machine.
   await shareNodeImages(labImages);
   await pushAndRun(image, 3);
@@ -231,10 +229,9 @@ const faults = {
 };
 
 test('the cluster page says what is there now, and why a part of Rainbond is down', async () => {
-  test.setTimeout(10 * 60_000);
   await page.goto(`${planAddress(page)}/cluster`);
   for (const id of ['kubernetes-api', 'etcd-quorum', 'application-entry', 'database', 'rainbond-console'])
-    await expect(page.locator(`[data-capability="${id}"]`), id).toContainText('Up', { timeout: 60_000 });
+    await expect(page.locator(`[data-capability="${id}"]`), id).toContainText('Up');
   for (const { name } of facts.hosts) await expect(page.locator(`[data-node="${name}"]`)).toContainText('%');
   await expect(page.locator('[data-component="rbd-mq"]')).toContainText('one replica');
   await picture(page, 'lab-cluster-en-light');
@@ -253,7 +250,7 @@ spec: {storageClassName: missing, accessModes: [ReadWriteOnce], resources: {requ
       `-n rbd-system patch deployment rbd-mq -p '{"spec":{"strategy":{"$patch":"replace","type":"Recreate"},"template":{"spec":${spec}}}}'`,
     );
     const on = Date.now();
-    await expect(page.locator(`[data-cause="${cause}"]`).first()).toBeVisible({ timeout: 90_000 });
+    await expect(page.locator(`[data-cause="${cause}"]`).first()).toBeVisible();
     console.log(`${cause} told after ${((Date.now() - on) / 1000).toFixed(1)} s`);
     await lab.kubectl(stays, '-n rbd-system rollout undo deployment rbd-mq');
     await lab.kubectl(stays, '-n rbd-system delete pvc without-storage --ignore-not-found --wait=false');
@@ -277,7 +274,7 @@ async function whileUsed(what: string, work: () => Promise<void>): Promise<void>
   try {
     await work();
     for (const samples of Object.values(polling.samples))
-      await expect.poll(() => samples.slice(-20).every(({ good }) => good), { timeout: 120_000 }).toBe(true);
+      await expect.poll(() => samples.slice(-20).every(({ good }) => good)).toBe(true);
   } finally {
     for (const [name, samples] of Object.entries(await polling.stop()))
       console.log(`${what}: the ${name} was silent for ${longestSilenceMs(samples)} ms at the longest`);
@@ -286,7 +283,6 @@ async function whileUsed(what: string, work: () => Promise<void>): Promise<void>
 }
 
 test('the first host loses its power while it holds both addresses; the platform goes on, and loses no transaction', async () => {
-  test.setTimeout(12 * 60_000);
   // Nodes pulled the image with a login: pods of other namespaces need it as well, even where the image is there.
   await lab.ssh(
     stays,
@@ -318,22 +314,19 @@ test('the first host loses its power while it holds both addresses; the platform
 });
 
 test('switched on again, it takes its place in the cluster and among the databases by itself', async () => {
-  test.setTimeout(10 * 60_000);
   await lab.run('start', 'node1');
   await wholeGroup(facts);
-  await expect.poll(() => lab.nodes(stays), { timeout: 120_000 }).toEqual(['db-1 Ready', 'web-a Ready', 'web-b Ready']);
+  await expect.poll(() => lab.nodes(stays)).toEqual(['db-1 Ready', 'web-a Ready', 'web-b Ready']);
   // An API server asks the etcd of its own host alone.
-  for (const { address } of facts.hosts)
-    await expect.poll(() => lab.apiReady({ ...facts, vip: address }), { timeout: 120_000 }).toBe(true);
+  for (const { address } of facts.hosts) await expect.poll(() => lab.apiReady({ ...facts, vip: address })).toBe(true);
   await expect.poll(async () => (await askRegion()).said, { timeout: 5 * 60_000 }).toMatch(/^HTTP\/1\.1 200/);
 });
 
 test('lost with its disk, it is removed, though it was a gateway and a member of the databases', async () => {
   test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
-  test.setTimeout(12 * 60_000);
   const [lost] = facts.hosts;
   await lab.run('down', 'node1');
-  await expect.poll(() => lab.nodes(stays), { timeout: 120_000 }).toContain('web-a NotReady');
+  await expect.poll(() => lab.nodes(stays)).toContain('web-a NotReady');
   await reviewRemoval(page, planAddress(page), 'web-a');
   await page.getByRole('checkbox', { name: /^The host is off for good/ }).check();
   await expect(page.getByText(/must not start again as it is/)).toBeVisible();
@@ -346,7 +339,7 @@ test('lost with its disk, it is removed, though it was a gateway and a member of
   await picture(page, 'lab-remove-gateway-en-light');
   await whileUsed('a gateway is removed', async () => {
     await startRemoval(page, 'real', 'web-a');
-    await endsWell(page, page.getByText('web-a has left the cluster'), 8 * 60_000);
+    await endsWell(page, page.getByText('web-a has left the cluster'), 20 * 60_000);
   });
   expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready']);
   expect(await lab.ssh(stays, 'cat /etc/hosts /etc/keepalived/keepalived.conf')).not.toMatch(
@@ -356,7 +349,7 @@ test('lost with its disk, it is removed, though it was a gateway and a member of
   // None has started again.
   expect(serving).toEqual(expect.arrayContaining(await gatewayPods()));
   await page.goto(`${planAddress(page)}/cluster`);
-  await expect(page.locator('[data-capability="database"]')).toContainText('2 of 3', { timeout: 60_000 });
+  await expect(page.locator('[data-capability="database"]')).toContainText('2 of 3');
 });
 
 /** Each with its host. */
@@ -379,7 +372,6 @@ const gateways = async () =>
 
 test('a machine with another address takes its place, and copies the databases from the others', async () => {
   test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
-  test.setTimeout(25 * 60_000);
   // As after a week: the logs from which a member catches up have expired.
   for (const pod of (await lab.kubectl(stays, '-n slipway-database get pods -l app=mysql -o name')).trim().split('\n'))
     await lab.kubectl(
@@ -408,7 +400,6 @@ test('a machine with another address takes its place, and copies the databases f
 
 test('all hosts lose their power, and the platform comes back by itself with every transaction', async () => {
   test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
-  test.setTimeout(15 * 60_000);
   const writer = await startCommitting(facts, stays);
   await writer.goesOn();
   await withoutPower(facts.hosts.map(labName), async () => expect(await lab.apiReady(facts)).toBe(false));
@@ -417,12 +408,11 @@ test('all hosts lose their power, and the platform comes back by itself with eve
   await expect(async () => {
     expect(await (await fetch(`http://${applicationVip(facts)}:7070`)).text()).toContain('rbd-app-ui');
     expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
-  }).toPass({ timeout: 8 * 60_000, intervals: [3_000] });
+  }).toPass({ timeout: 15 * 60_000, intervals: [3_000] });
 });
 
 test('another address of the entry reaches all that runs, with the next install', async () => {
   test.skip(!asked && process.env.SLIPWAY_E2E_ADDRESS !== '1', 'asked for by name: see CONTRIBUTING.md');
-  test.setTimeout(10 * 60_000);
   const address = applicationVip(facts).replace(/\d+$/, '102');
   await page.goto(planAddress(page));
   await openStep(page, 'Entry');
@@ -438,41 +428,38 @@ test('another address of the entry reaches all that runs, with the next install'
 
 test('the real operator gets its next release, and replaces every component', async () => {
   test.skip(process.env.SLIPWAY_E2E_UPGRADE_RAINBOND !== '1', 'asked for by name: see CONTRIBUTING.md');
-  test.setTimeout(25 * 60_000);
   const plan = planAddress(page);
   await page.goto(plan);
   await artifacts(page, { ...facts, bundle: labImages });
   await page.goto(`${plan}/cluster`);
   await page.getByRole('link', { name: 'Upgrade Rainbond…' }).click();
-  await expect(page.getByText('Rainbond runs 6.9.3 and gets 6.9.8')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText('Rainbond runs 6.9.3 and gets 6.9.8')).toBeVisible();
   const accept = page.getByRole('checkbox', { name: 'I accept the risks that are listed here' });
   if (await accept.isVisible()) await accept.check();
-  await expect(page.getByRole('button', { name: 'Upgrade Rainbond…' })).toBeEnabled({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: 'Upgrade Rainbond…' })).toBeEnabled();
   await whileUsed('Rainbond is upgraded', async () => {
     await startTyped(page, 'Upgrade Rainbond…', 'real', 'Upgrade real');
     await endsWell(page, page.getByText('The cluster runs Rainbond 6.9.8'), 20 * 60_000);
   });
-  await expect.poll(() => releases(stays), { timeout: 60_000 }).toEqual(new Set(['v6.9.8-release']));
+  await expect.poll(() => releases(stays)).toEqual(new Set(['v6.9.8-release']));
   expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
 });
 
 test('a host that runs leaves the databases’ group in order, and the cluster', async () => {
   test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
-  test.setTimeout(15 * 60_000);
   await reviewRemoval(page, planAddress(page), 'web-c');
   await expect(page.getByText(/^MySQL is left with two members/)).toBeVisible();
   await page.getByRole('checkbox', { name: 'I accept the risks that are listed here' }).check();
   await expect(page.getByRole('button', { name: 'Remove a host…' })).toBeEnabled();
   await whileUsed('a host leaves', async () => {
     await startRemoval(page, 'real', 'web-c');
-    await endsWell(page, page.getByText('web-c has left the cluster'), 12 * 60_000);
+    await endsWell(page, page.getByText('web-c has left the cluster'), 20 * 60_000);
   });
   expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready']);
   facts = { ...facts, hosts: facts.hosts.slice(0, 2) };
 });
 
 test('it is taken off again, and Kubernetes stays', async () => {
-  test.setTimeout(6 * 60_000);
   const plan = planAddress(page);
   await page.goto(`${plan}/cluster`);
   await uninstallRainbond(page, 'real', stays, facts.hosts.length);
