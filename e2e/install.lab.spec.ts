@@ -32,6 +32,7 @@ import {
   startRestore,
   startTyped,
 } from './operations';
+import { processors } from './processors';
 import { endsWell, expectWholeLog, lastStored, linesInPage, readLikeAPerson, scrollUpAndBack } from './run-log';
 
 /**
@@ -52,6 +53,7 @@ let kubeconfig = '';
 const breaksAll = process.env.SLIPWAY_E2E_BREAK === '1';
 
 test.beforeAll(async ({ browser }) => {
+  processors.take();
   await lab.run('bundle', 'standin');
   facts = await lab.fresh(3);
   upstream = await labUpstream(facts);
@@ -60,6 +62,7 @@ test.beforeAll(async ({ browser }) => {
   errors = pageErrors(page);
 });
 test.afterAll(async () => {
+  processors.release();
   if (process.env.SLIPWAY_E2E_KEEP) return;
   await running?.stop(page);
   await upstream?.close();
@@ -368,6 +371,8 @@ test('certificates that end tomorrow are renewed from the cluster’s page, thou
 });
 
 test('a snapshot of etcd comes to the console, and can’t be read there or on a host', async () => {
+  // From here on hosts mostly wait for each other.
+  processors.release();
   const secret = 'whoever-reads-this-has-the-snapshot';
   await lab.kubectl('node1', `create secret generic before --from-literal=word=${secret}`);
   const row = await backUpEtcd(page, planAddress(page));

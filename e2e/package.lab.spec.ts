@@ -19,6 +19,7 @@ import {
   signIn,
 } from './journey';
 import { type LabFacts, lab } from './lab';
+import { processors } from './processors';
 import { endsWell, expectWholeLog } from './run-log';
 
 /**
@@ -41,6 +42,8 @@ const ways = [
 const addressOf = (name: string) => facts.hosts.find((host) => host.name === name)?.address ?? '';
 
 test.beforeAll(async ({ browser }) => {
+  test.setTimeout(60 * 60_000);
+  await processors.free();
   await lab.run('bundle', 'standin');
   facts = await lab.fresh(3);
   installed = new InstalledPackage(path.resolve(facts.bundle));
