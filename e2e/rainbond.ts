@@ -82,7 +82,9 @@ export async function deployApplication(image = officialImage): Promise<void> {
   expect(manifests).toContain(`host: ${application.host}`);
   await lab.apply('node1', manifests);
   await expect
-    .poll(() => lab.kubectl('node1', "get deployment hello -o 'jsonpath={.status.readyReplicas}'"), { timeout: 120_000 })
+    .poll(() => lab.kubectl('node1', "get deployment hello -o 'jsonpath={.status.readyReplicas}'"), {
+      timeout: 120_000,
+    })
     .toBe('2');
 }
 
