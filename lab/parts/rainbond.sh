@@ -5,7 +5,7 @@ rainbond_versions='6.9.3 6.9.8 5.17.3'   # 6.9.8 has images alone, as upstream's
 standin_image=docker.io/lab/standin:1   # for `lab shared-storage`
 
 go_command() { command -v go || { [ ! -x /usr/local/go/bin/go ] || echo /usr/local/go/bin/go; }; }
-# Most of its time is the standard library's, on a machine that never built it: without inlining and debug data that is far less.
+# Most of its time is the standard library's, on a machine that never built it: inlining and debug data are left out for that.
 go_build() { # FOLDER PROGRAM
   (cd "$1" && CGO_ENABLED=0 GOARCH=amd64 GOFLAGS='-buildvcs=false -trimpath' GOTOOLCHAIN=local GOGC=400 \
     "$(go_command)" build -gcflags=all='-l -dwarf=false' -ldflags '-s -w' -o "$2" .) >&2
