@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -45,4 +45,34 @@ test('the API’s address is left to the host that Keepalived gave it to, also w
   expect(tookOver(200)).toBe(true);
   expect(tookOver(500)).toBe(true);
   expect(tookOver(0)).toBe(false);
+});
+
+/** The same step's act on a host of a cluster that runs. The API at the address is silent at first; `ping` ends as said. */
+function holdAgain(ping: number) {
+  const at = (name: string) => join(folder, name);
+  const program = (name: string, text: string) => writeFileSync(at(name), `#!/bin/bash\n${text}\n`, { mode: 0o755 });
+  const { steps } = goldenRunbook('three-hosts-debian');
+  const config = steps.find(({ action }) => action === 'keepalived')?.files?.[0];
+  writeFileSync(at('keepalived.conf'), config?.content ?? '');
+  for (const name of ['ca.crt', 'asked', 'changed']) writeFileSync(at(name), '');
+  program('ip', `[ "$2" != replace ] || echo "$*" >> ${at('changed')}`);
+  program('curl', `echo >> ${at('asked')}; [ "$(wc -l < ${at('asked')})" -gt 2 ]`);
+  program('ping', `exit ${ping}`);
+  program('timeout', 'exit 124');
+  program('systemctl', '');
+  const script = (steps.find(({ action }) => action === 'hold-vip')?.act ?? '')
+    .replace(/^export PATH.*\n/, '')
+    .replaceAll(/\/etc\/(kubernetes\/pki|keepalived)|\/var\/lib\/slipway/g, folder);
+  const env = { ...process.env, PATH: `${folder}:/usr/bin:/bin` };
+  const { status } = spawnSync('/bin/bash', ['-c', `set -Eeuo pipefail\n${script}`], { env });
+  rmSync(at('ping'));
+  return { status, changed: readFileSync(at('changed'), 'utf8') };
+}
+
+test('a control plane whose API server is busy is not taken for another machine that has the address', () => {
+  expect(holdAgain(0)).toEqual({ status: 0, changed: '' });
+});
+
+test('an address that Keepalived is just moving is not put on a second host', () => {
+  expect(holdAgain(1)).toEqual({ status: 0, changed: '' });
 });

@@ -33,19 +33,24 @@ function holdVip(context: Context, vip: Vip): Step {
   const ca = `${distributionOf(plan).paths.pki}/ca.crt`;
   const device = quote(interfaceOf(vip, first));
   const held = `held() { ${holds(vip, device)}; }`;
+  const served = `${held}
+# here, or an API server of this cluster is behind it, ready or not: Keepalived has it, on whichever host
+served() { held || { [ -f ${ca} ] && curl -s -o /dev/null --connect-timeout "$1" -m 15 --cacert ${ca} https://${vip.address}:6443/readyz; }; }`;
   return step({
     action: 'hold-vip',
     host: first.name,
     phase: 'entry',
     reaches: ['api-address-held'],
     needs: [stepId('packages', first)],
-    observe: `${held}
-held && exit 0
-command -v curl >/dev/null || exit 1
-# an API server of this cluster behind it, ready or not: Keepalived has it, on whichever host
-[ -f ${ca} ] && curl -s -o /dev/null --connect-timeout 3 -m 15 --cacert ${ca} https://${vip.address}:6443/readyz || exit 1`,
-    act: `${held}
+    observe: `${served}
+served 3 2>/dev/null || exit 1`,
+    act: `${served}
 ${answers}
+${waitFor}
+# Keepalived may be moving it, or the API server behind it is busy: set by hand then, it would be on two hosts
+if [ -f ${ca} ] && systemctl is-active --quiet keepalived && grep -qF ' ${vip.address}/32 ' /etc/keepalived/keepalived.conf; then
+  if wait_for 60 'the API at ${vip.address}' served 15; then echo 'Keepalived has ${vip.address}'; exit 0; fi
+fi
 if ! held && answers ${vip.address}; then
   echo '${vip.address} already answers, and it is not on this host: another machine has the VIP' >&2
   exit 1
@@ -54,9 +59,10 @@ mkdir -p /var/lib/slipway/stamps
 ${markOwner(context.owner, stampPath('hold-vip'))}
 ip address replace ${vip.address}/32 dev ${device}
 echo '${vip.address} is on' ${device} 'until Keepalived takes it over'`,
-    verify: `${held}
-held || { echo '${vip.address} is not on this host' >&2; exit 1; }`,
-    deadlineSeconds: { act: 120 },
+    verify: `${served}
+${waitFor}
+wait_for 30 '${vip.address} on this host or another of the cluster' served 15`,
+    deadlineSeconds: { act: 150 },
     estimateSeconds: 1,
   });
 }
