@@ -254,17 +254,28 @@ test('the report leaves as JSON and as a page to print', async () => {
   await printed.close();
 });
 
+const waitingTimeout = '/usr/local/sbin/timeout';
+
 test('a host that is cut off in the middle turns nothing green, and it ends within its time', async () => {
+  // Each check begins by timeout(1). With this one they wait, so the cut can't come after the host's last answer.
+  await lab.ssh(
+    'node3',
+    `cat > ${waitingTimeout} << 'END'
+#!/bin/sh
+case $* in *--norc*/proc/self/fd/*) while [ -e "$0" ]; do sleep 0.2; done ;; esac
+exec /usr/bin/timeout "$@"
+END
+chmod +x ${waitingTimeout}`,
+  );
   await pressed(again());
-  await expect
-    .poll(() => square('ssh.reach', 'node3').getAttribute('aria-label'), { intervals: [50] })
-    .toMatch(/: passed/);
+  await expect(square('ssh.reach', 'node3')).toHaveAttribute('aria-label', /: passed/);
   await lab.run('cut', 'node3');
   // What it said before may be read a moment later.
   const cutAt = Date.now() + 500;
   const left = await ended();
   console.log(`with node3 cut off it ended after another ${left.toFixed(1)} s`);
   await lab.run('heal', 'node3');
+  await lab.ssh('node3', `rm ${waitingTimeout}`);
   const report = await exported();
   expect(report.state).toBe('finished');
   expect((report.finishedAt ?? 0) - report.startedAt).toBeLessThan(report.deadlineSeconds * 1000);

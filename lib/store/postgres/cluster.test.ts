@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { Client } from 'pg';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Cluster, openCluster } from './cluster';
 import { findDataDirectory } from './data-directory';
 import { endServer } from './end-server';
@@ -117,12 +117,16 @@ describe('the embedded PostgreSQL', { timeout: 90_000 }, () => {
     await query(first.url, 'CREATE TABLE kept AS SELECT 42 AS n');
     first.child.kill('SIGKILL');
     process.kill(first.pid, 'SIGSTOP');
-    const waking = setTimeout(() => process.kill(first.pid, 'SIGCONT'), 4000);
+    // It stays silent until it is told to end, however late that is.
+    const kill = process.kill.bind(process);
+    const told = vi
+      .spyOn(process, 'kill')
+      .mockImplementation((pid, signal) => kill(pid, signal) && (signal !== 'SIGINT' || kill(pid, 'SIGCONT')));
+    onTestFinished(() => told.mockRestore());
     const second = await openCluster(await findDataDirectory(folder), {
       settings: ['fsync=off'],
       silencePatience: 500,
     });
-    clearTimeout(waking);
     opened.push(second);
     expect(second.tookOver).toBe(false);
     expect(await query(second.url, 'SELECT n FROM kept')).toEqual([{ n: 42 }]);
