@@ -36,5 +36,5 @@ export async function breakOff(page: Page, running: RunningConsole, seconds: num
     await retry.click({ timeout: 6 * 60_000 });
     await expect(failureOf(page)).toBeHidden();
   }
-  await endsWell(page, good, 20 * 60_000);
+  await endsWell(page, good);
 }

@@ -18,7 +18,15 @@ import {
 } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
-import { backUpEtcd, nextBundle, nextVersion, reviewRemoval, startRemoval, startTyped } from './operations';
+import {
+  backUpEtcd,
+  expireCertificates,
+  nextBundle,
+  nextVersion,
+  reviewRemoval,
+  startRemoval,
+  startTyped,
+} from './operations';
 import { endsWell } from './run-log';
 
 /** A cluster of one host that was made by hand gets every operation, and the worst days that a cluster has. */
@@ -117,16 +125,7 @@ test('one control plane becomes three, and a worker joins', async () => {
 });
 
 test('all certificates have expired and the API is silent: the same button brings the cluster back', async () => {
-  // The same subjects and keys, with an end in the past.
-  const expire = `expire() { openssl x509 -in "$1" -signkey "$2" -days -1 > /tmp/old && { [ "$1" != "$2" ] || openssl pkey -in "$2" >> /tmp/old; } && cat /tmp/old > "$1"; }`;
-  for (const name of all)
-    await lab.ssh(
-      name,
-      `set -e; ${expire}
-       expire /var/lib/kubelet/pki/kubelet-client-current.pem{,}
-       for each in /etc/kubernetes/pki/{apiserver,apiserver-etcd-client,etcd/{server,peer,healthcheck-client}}; do [ ! -f $each.crt ] || expire $each.{crt,key}; done`,
-    );
-  for (const act of ['kill', 'start']) for (const name of all) await lab.run(act, name);
+  await expireCertificates(all);
   expect(await lab.apiReady(facts)).toBe(false);
   await open('Renew certificates…');
   await expect(page.getByText(/^Found not Ready: node1/)).toBeVisible();
@@ -183,7 +182,7 @@ test('two of three control planes are lost for good, and the last one goes on fr
   for (const name of planes.slice(1)) await lab.run('down', name);
   await expect.poll(() => lab.apiReady(facts)).toBe(false);
   await open('Restore…');
-  await page.getByRole('combobox', { name: 'Control planes' }).click();
+  await page.getByRole('combobox', { name: 'Hosts of etcd' }).click();
   await page.getByRole('option', { name: 'node1', exact: true }).click();
   await page.getByRole('button', { name: 'Show what will run' }).click();
   await expect(page.getByText(/^The lost control planes must never start/)).toBeVisible();

@@ -143,7 +143,7 @@ test('a cancelled run stops, and says that what is done stays', async () => {
 
 test('the cancelled run goes on to its end, and the attempts that failed stay in its log', async () => {
   await page.getByRole('button', { name: 'Resume run' }).click();
-  await endsWell(page, page.getByText('Kubernetes runs on 1 node'), 20 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 1 node'));
   expect((await lab.kubectl('node1', "get nodes --no-headers | awk '{print $2}'")).trim()).toBe('Ready');
   await expect(page.getByLabel(/, attempt 1 failed after /).first()).toBeAttached();
   await readLikeAPerson(page, await expectWholeLog(page), 'node1');

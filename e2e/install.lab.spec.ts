@@ -2,7 +2,6 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { Report } from '@/lib/preflight/result';
-import { startWriting } from './api-writer';
 import { breakOff } from './break-off';
 import { type RunningConsole, startConsole } from './console';
 import {
@@ -31,6 +30,7 @@ import {
   startRemoval,
   startRestore,
   startTyped,
+  whileWriting,
 } from './operations';
 import { processors } from './processors';
 import { endsWell, expectWholeLog, lastStored, linesInPage, readLikeAPerson, scrollUpAndBack } from './run-log';
@@ -119,7 +119,7 @@ test('the install ends by itself though the console is killed and every SSH conn
     return (await linesInPage(page)).filter(({ text }) => /^connection to node\d lost/.test(text)).length;
   };
   await expect.poll(lost, { intervals: [500] }).toBeGreaterThan(0);
-  await endsWell(page, succeeded(), 20 * 60_000);
+  await endsWell(page, succeeded());
   // What had arrived before the cut wasn't fetched again.
   expect(upstream.asked().filter((request) => request.includes('amd64/kubelet'))).toEqual([
     expect.stringMatching(/kubelet 200$/),
@@ -257,23 +257,6 @@ test('the cluster survives the loss of the host that holds the VIP', async () =>
   expect(failover.etcdHealthyAfter).toBe(true);
 });
 
-/** Writes through the API's virtual address during an operation. Nothing that was acknowledged is lost, and no pause is longer than announced. */
-async function whileWriting(operation: string, announcedSeconds: number, run: () => Promise<void>): Promise<void> {
-  const writer = await startWriting(kubeconfig);
-  await run().catch(async (error: unknown) => {
-    await writer.stop().catch(() => {});
-    throw error;
-  });
-  const { silentMs, lost } = await writer.stop();
-  console.log(`${operation}: the API was silent for ${silentMs} ms at the longest, announced: ${announcedSeconds} s`);
-  expect(lost).toEqual([]);
-  expect(silentMs).toBeLessThan(announcedSeconds * 1000);
-}
-
-/** The longest pause of the API, as the open page of an operation announces it. */
-const announced = async () =>
-  Number(/(\d+) seconds at most/.exec((await page.getByText(/^The API at \S+ pauses/).textContent()) ?? '')?.[1]);
-
 /** @param seconds less than the open run takes */
 const ends = (good: Locator, seconds: number) =>
   breaksAll ? breakOff(page, running, seconds, good) : endsWell(page, good, 40 * 60_000);
@@ -281,7 +264,7 @@ const ends = (good: Locator, seconds: number) =>
 test('a control plane that is lost with its disk is replaced, once the new key is accepted', async () => {
   const name = 'node3';
   await reviewRemoval(page, planAddress(page), name);
-  await whileWriting('a host is replaced', await announced(), async () => {
+  await whileWriting(page, kubeconfig, 'a host is replaced', async () => {
     await lab.run('down', name);
     await lab.run('up', name);
     facts = await lab.facts(3);
@@ -301,7 +284,7 @@ test('a worker joins the finished cluster in a later run, and what was done befo
   const before = await lab.ssh('node1', 'stat -c %Y /etc/kubernetes/pki/ca.crt');
   await review(page);
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'), 20 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'));
   expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready', 'node4 Ready']);
   expect(await lab.ssh('node1', 'stat -c %Y /etc/kubernetes/pki/ca.crt')).toBe(before);
 });
@@ -312,14 +295,14 @@ test('a worker that was installed anew joins again at once, though Kubernetes st
   await acceptAnew(page, await lab.facts(4), 'node4');
   await review(page);
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'), 20 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 4 nodes'));
   expect(await lab.ssh('node4', 'systemctl is-active kubelet')).toBe('active\n');
 });
 
 test('the worker leaves; a budget holds it up, and says so, until its pods are healthy', async () => {
   const held = await heldPods('node4', 'node2');
   await reviewRemoval(page, planAddress(page), 'node4');
-  await whileWriting('a host leaves', await announced(), async () => {
+  await whileWriting(page, kubeconfig, 'a host leaves', async () => {
     await expect(page.getByText('default/by-hand', { exact: true })).toBeVisible();
     await page.getByRole('checkbox', { name: 'I accept the risks that are listed here' }).check();
     await startRemoval(page, 'lab', 'node4');
@@ -356,7 +339,7 @@ test('certificates that end tomorrow are renewed from the cluster’s page, thou
   const before = await served();
   expect(before.join()).toContain('Certificate will expire');
   await page.getByRole('link', { name: 'Renew certificates', exact: true }).click();
-  await whileWriting('certificates', await announced(), async () => {
+  await whileWriting(page, kubeconfig, 'certificates', async () => {
     await page.getByRole('button', { name: 'Renew on 3 hosts' }).click();
     await page.waitForURL(/\/runs\/\d+/);
     await breakOff(page, running, 35, page.getByText('The certificates are renewed'));
@@ -423,7 +406,7 @@ test('etcd is defragmented from the same page', async () => {
   await page.goto(`${planAddress(page)}/cluster`);
   await page.getByRole('link', { name: 'Defragment etcd…' }).click();
   await page.getByRole('button', { name: 'Defragment now' }).click();
-  await endsWell(page, page.getByText('etcd is defragmented'), 20 * 60_000);
+  await endsWell(page, page.getByText('etcd is defragmented'));
 });
 
 test('Kubernetes gets its next minor version, once a bundle has it', async () => {
@@ -452,7 +435,7 @@ test('Kubernetes gets its next minor version, once a bundle has it', async () =>
   const accept = page.getByRole('checkbox', { name: 'I accept the risks that are listed here' });
   if (await accept.isVisible()) await accept.check();
   await expect(page.getByRole('button', { name: 'Upgrade Kubernetes…' })).toBeEnabled();
-  await whileWriting('the next minor version', await announced(), async () => {
+  await whileWriting(page, kubeconfig, 'the next minor version', async () => {
     await startTyped(page, 'Upgrade Kubernetes…', 'lab', 'Upgrade lab');
     await ends(page.getByText(`The cluster runs Kubernetes ${nextVersion}`), 400);
   });
@@ -470,11 +453,7 @@ test('the plan says what the cluster is now, and an install leaves it alone', as
   await page.goto(planAddress(page));
   await review(page);
   await install(page);
-  await endsWell(
-    page,
-    page.getByText('Nothing had to be changed').or(page.getByText(/^Kubernetes runs on/)),
-    20 * 60_000,
-  );
+  await endsWell(page, page.getByText('Nothing had to be changed').or(page.getByText(/^Kubernetes runs on/)));
   expect(await lab.nodes()).toEqual(['node1 Ready', 'node2 Ready', 'node3 Ready']);
 });
 

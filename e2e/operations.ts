@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, type Page } from '@playwright/test';
+import { startWriting } from './api-writer';
 import { createOwner, install, planAddress, planForLab, review } from './journey';
 import { type LabFacts, lab } from './lab';
 import { endsWell, linesInPage } from './run-log';
@@ -15,7 +16,7 @@ export async function clusterOfThree(page: Page, ownerLink: string, facts: LabFa
   await planForLab(page, facts);
   await review(page);
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 20 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'));
   return planAddress(page);
 }
 
@@ -24,7 +25,7 @@ export async function backUpEtcd(page: Page, plan: string) {
   await page.goto(`${plan}/cluster`);
   await page.getByRole('link', { name: 'Back up etcd…' }).click();
   await page.getByRole('button', { name: 'Back up now' }).click();
-  await endsWell(page, page.getByText('The console has the snapshot'), 20 * 60_000);
+  await endsWell(page, page.getByText('The console has the snapshot'));
   await page.goto(`${plan}/cluster`);
   return page.locator('[data-snapshot]').first();
 }
@@ -118,6 +119,45 @@ metadata: {name: well, labels: {app: held}}
 spec: {nodeName: ${other}, containers: [{name: main, image: ${image}}]}`);
     },
   };
+}
+
+/**
+ * Writes through the API's virtual address during an operation. Nothing that was acknowledged is lost, and no pause is longer than the open page of the
+ * operation announces.
+ *
+ * @param kubeconfig its file
+ */
+export async function whileWriting(
+  page: Page,
+  kubeconfig: string,
+  operation: string,
+  run: () => Promise<void>,
+): Promise<void> {
+  const said = (await page.getByText(/^The API at \S+ pauses/).textContent()) ?? '';
+  const announced = Number(/(\d+) seconds at most/.exec(said)?.[1]);
+  const writer = await startWriting(kubeconfig);
+  await run().catch(async (error: unknown) => {
+    await writer.stop().catch(() => {});
+    throw error;
+  });
+  const { silentMs, lost } = await writer.stop();
+  console.log(`${operation}: the API was silent for ${silentMs} ms at the longest, announced: ${announced} s`);
+  expect(lost).toEqual([]);
+  expect(silentMs).toBeLessThan(announced * 1000);
+}
+
+/** Certificates of these hosts keep their subjects and keys, with an end in the past. Then the hosts start anew. */
+export async function expireCertificates(hosts: string[]): Promise<void> {
+  for (const name of hosts)
+    await lab.ssh(
+      name,
+      `set -e
+       expire() { openssl x509 -in "$1" -signkey "$2" -days -1 > /tmp/old && { [ "$1" != "$2" ] || openssl pkey -in "$2" >> /tmp/old; } && cat /tmp/old > "$1"; }
+       own=/var/lib/kubelet/pki/kubelet-client-current.pem
+       [ ! -f $own ] || expire $own $own
+       for each in /etc/kubernetes/pki/{apiserver,apiserver-etcd-client,etcd/{server,peer,healthcheck-client}}; do [ ! -f $each.crt ] || expire $each.{crt,key}; done`,
+    );
+  for (const act of ['kill', 'start']) for (const name of hosts) await lab.run(act, name);
 }
 
 export const nextVersion = 'v1.37.3';

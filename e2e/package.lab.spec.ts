@@ -162,7 +162,7 @@ test('the install runs to its end through both, and the cluster is watched throu
   await page.goto(`${page.url().split('?')[0]}/review`);
   await expect(page.getByRole('button', { name: 'Install on 1 host' })).toBeEnabled();
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes runs on 1 node'), 20 * 60_000);
+  await endsWell(page, page.getByText('Kubernetes runs on 1 node'));
   const lines = await expectWholeLog(page);
   // Kubernetes' own words came by the same way.
   expect(lines.some(({ text }) => /node1.*Ready/.test(text))).toBe(true);

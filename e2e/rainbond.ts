@@ -113,7 +113,7 @@ export async function uninstallRainbond(page: Page, plan: string, node = 'node1'
   await dialog.getByRole('textbox').fill(plan);
   await dialog.getByRole('button', { name: /^Uninstall Rainbond/ }).click();
   await page.waitForURL(/\/runs\/\d+/, { timeout: 120_000 });
-  await endsWell(page, page.getByText('Rainbond is uninstalled'), 20 * 60_000);
+  await endsWell(page, page.getByText('Rainbond is uninstalled'));
   const left = await lab.kubectl(
     node,
     'get namespaces,customresourcedefinitions,clusterroles -o name | grep -i -E "rbd-system|rainbond" || true',

@@ -339,7 +339,7 @@ test('lost with its disk, it is removed, though it was a gateway and a member of
   await picture(page, 'lab-remove-gateway-en-light');
   await whileUsed('a gateway is removed', async () => {
     await startRemoval(page, 'real', 'web-a');
-    await endsWell(page, page.getByText('web-a has left the cluster'), 20 * 60_000);
+    await endsWell(page, page.getByText('web-a has left the cluster'));
   });
   expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready']);
   expect(await lab.ssh(stays, 'cat /etc/hosts /etc/keepalived/keepalived.conf')).not.toMatch(
@@ -439,7 +439,7 @@ test('the real operator gets its next release, and replaces every component', as
   await expect(page.getByRole('button', { name: 'Upgrade Rainbond…' })).toBeEnabled();
   await whileUsed('Rainbond is upgraded', async () => {
     await startTyped(page, 'Upgrade Rainbond…', 'real', 'Upgrade real');
-    await endsWell(page, page.getByText('The cluster runs Rainbond 6.9.8'), 20 * 60_000);
+    await endsWell(page, page.getByText('The cluster runs Rainbond 6.9.8'));
   });
   await expect.poll(() => releases(stays)).toEqual(new Set(['v6.9.8-release']));
   expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
@@ -453,7 +453,7 @@ test('a host that runs leaves the databases’ group in order, and the cluster',
   await expect(page.getByRole('button', { name: 'Remove a host…' })).toBeEnabled();
   await whileUsed('a host leaves', async () => {
     await startRemoval(page, 'real', 'web-c');
-    await endsWell(page, page.getByText('web-c has left the cluster'), 20 * 60_000);
+    await endsWell(page, page.getByText('web-c has left the cluster'));
   });
   expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready']);
   facts = { ...facts, hosts: facts.hosts.slice(0, 2) };

@@ -1,36 +1,45 @@
 import type { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
 import { onExistingCluster } from '@/lib/modules/of-plan';
+import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
-import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
+import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import type { ControlPlaneRoute } from './control-plane-route';
 import type { CertificateEnd } from './readings';
 
 const handshakeMs = 5_000;
 
-/** Reads from TLS handshakes when the API servers' certificates end. */
+/** Reads from TLS handshakes when the certificates of the API servers end, and those of etcd on hosts of its own. */
 export class CertificateAsker {
-  readonly #places: { host: string; open: () => Promise<Duplex> }[];
+  readonly #places: (Omit<CertificateEnd, 'endsAt'> & { open: () => Promise<Duplex> })[];
   /** By host. A server that doesn't answer keeps the date that it showed last. */
-  readonly #ends = new Map<string, number>();
+  readonly #ends = new Map<string, CertificateEnd>();
 
   constructor(route: ControlPlaneRoute, plan: Plan) {
     const controlPlanes = isKubeadmCluster(plan) ? hostsWithRole(plan, 'control-plane') : [];
+    const at = (kind: 'api' | 'etcd', port: number) => (host: PlanHost) => ({
+      kind,
+      host: host.name,
+      open: () => route.to(internalAddressOf(host), port),
+    });
     this.#places = [
       // Of a cluster that was there before its kubeconfig knows the address.
-      ...(onExistingCluster(plan) ? [{ host: '', open: () => route.toApi() }] : []),
-      ...controlPlanes.map((host) => ({ host: host.name, open: () => route.to(internalAddressOf(host), 6443) })),
+      ...(onExistingCluster(plan) ? [{ kind: 'api' as const, host: '', open: () => route.toApi() }] : []),
+      ...controlPlanes.map(at('api', 6443)),
+      ...etcdHostsOf(plan).map(at('etcd', 2379)),
     ];
   }
 
   /** @throws what stood in the way when no server answered */
   async ask(): Promise<CertificateEnd[]> {
     const asked = await Promise.allSettled(
-      this.#places.map(async ({ host, open }) => this.#ends.set(host, await serverCertificateEnd(await open()))),
+      this.#places.map(async ({ kind, host, open }) =>
+        this.#ends.set(host, { kind, host, endsAt: await serverCertificateEnd(await open()) }),
+      ),
     );
     const failed = asked.filter((each) => each.status === 'rejected');
     if (failed.length === asked.length) throw failed[0]?.reason ?? new Error('the plan has no control plane');
-    return [...this.#ends].map(([host, endsAt]) => ({ kind: 'api', host, endsAt }));
+    return [...this.#ends.values()];
   }
 }
 

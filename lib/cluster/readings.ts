@@ -64,9 +64,9 @@ export type DiskReading = Record<string, { used: number; of: number }>;
 
 /** A certificate without which the cluster, or the console's way to it, stops working. */
 export type CertificateEnd = {
-  /** An API server's, or the one that the stored admin kubeconfig signs in with. */
-  kind: 'api' | 'kubeconfig';
-  /** The control plane; '' for the kubeconfig, and for a cluster that was there before. */
+  /** An API server's, that of etcd on a host of its own, or the one that the stored admin kubeconfig signs in with. */
+  kind: 'api' | 'etcd' | 'kubeconfig';
+  /** The server's host; '' for the kubeconfig, and for a cluster that was there before. */
   host: string;
   /** Milliseconds since the epoch. */
   endsAt: number;

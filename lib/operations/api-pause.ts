@@ -1,6 +1,7 @@
 import { apiCheck, takeoverSeconds } from '@/lib/modules/entry/keepalived/vrrp';
 import { isVirtual } from '@/lib/modules/entry/of-plan';
 import { distributionOf } from '@/lib/modules/of-plan';
+import { etcdMembers } from '@/lib/plan/etcd-layout';
 import { hostsWithRole, type Plan } from '@/lib/plan/schema';
 import type { Said } from './prepared';
 
@@ -8,13 +9,14 @@ import type { Said } from './prepared';
 const electionSeconds = 1;
 
 /**
- * How long clients of the API wait at most while one control plane stops. Nothing where the plan can't tell: a load balancer has checks of its own, and fewer than
- * three control planes lose their majority.
+ * How long clients of the API wait at most while one control plane stops. Nothing where the plan can't tell: a load balancer has checks of its own, one control
+ * plane has no other, and fewer than three members of etcd lose their majority.
  */
 export function apiPause(plan: Plan): Said[] {
   const { api, application } = plan.entry;
   const entry = api.kind === 'application-entry' ? application : api;
-  if (!distributionOf(plan).made || !isVirtual(entry) || hostsWithRole(plan, 'control-plane').length < 3) return [];
+  const spare = hostsWithRole(plan, 'control-plane').length > 1 && etcdMembers(plan).length > 2;
+  if (!distributionOf(plan).made || !isVirtual(entry) || !spare) return [];
   const seconds = Math.ceil(apiCheck.fall * apiCheck.timeoutSeconds + takeoverSeconds(entry).to + electionSeconds);
   return [{ text: 'review.apiPause', values: { address: entry.address, seconds } }];
 }

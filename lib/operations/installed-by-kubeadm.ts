@@ -1,5 +1,5 @@
 import { installedOf } from '@/lib/cluster/installed';
-import { distributionOf } from '@/lib/modules/of-plan';
+import { distributionOf, onExistingCluster } from '@/lib/modules/of-plan';
 import { etcdLayout } from '@/lib/plan/etcd-layout';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import type { Plan } from '@/lib/plan/schema';
@@ -9,15 +9,15 @@ import { type Prepared, refusal } from './prepared';
 /**
  * The plan as it was installed onto a cluster of kubeadm; else what an operation says that needs one: `refused.no-cluster`, `refused.not-ours`.
  *
- * @param stacked it also needs etcd on the control planes: `refused.etcd-apart`
+ * @param withEtcd it also works on etcd's hosts, so these are the control planes or Slipway set them up: `refused.etcd-apart`
  */
 export async function installedByKubeadm(
   planId: string,
-  { stacked = false } = {},
+  { withEtcd = false } = {},
 ): Promise<{ plan: Plan; revision: number; refusal: null } | { refusal: Omit<Prepared, 'form'> }> {
   const installed = await installedOf(planId);
   const usable = installed !== null && isKubeadmCluster(installed.plan);
-  const apart = usable && stacked && etcdLayout(installed.plan) === 'apart';
+  const apart = usable && withEtcd && onExistingCluster(installed.plan) && etcdLayout(installed.plan) === 'apart';
   if (usable && !apart) return { plan: installed.plan, revision: installed.revision, refusal: null };
   const { document: plan, revision } = await getPlan(planId);
   const code = apart ? 'etcd-apart' : distributionOf(plan).made ? 'no-cluster' : 'not-ours';

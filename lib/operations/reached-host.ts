@@ -17,13 +17,16 @@ export async function reach(host: PlanHost): Promise<string> {
 }
 
 /** The control plane of an installed plan with this name; otherwise the first that lets the console in now. */
-export async function chosenControlPlane(plan: Plan, name: string): Promise<PlanHost> {
-  const all = hostsWithRole(plan, 'control-plane');
+export const chosenControlPlane = (plan: Plan, name: string): Promise<PlanHost> =>
+  chosenHost(hostsWithRole(plan, 'control-plane'), name);
+
+/** The same among other hosts, of which there is at least one. */
+export async function chosenHost(all: PlanHost[], name: string): Promise<PlanHost> {
   const asked = all.find((host) => host.name === name);
   if (asked) return asked;
   const problems = await Promise.all(all.map((host) => reach(host).catch(String)));
   // Where none does, a run on the first says why.
   const host = all[problems.indexOf('')] ?? all[0];
-  if (!host) throw new Error(`plan ${plan.name} was installed without a control plane`);
+  if (!host) throw new Error('the plan was installed without such a host');
   return host;
 }

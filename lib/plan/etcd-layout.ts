@@ -1,3 +1,4 @@
+import { onExistingCluster } from '@/lib/modules/of-plan';
 import { hostsWithRole, type Plan, type PlanHost } from './schema';
 
 /**
@@ -16,6 +17,16 @@ export function etcdLayout(plan: Plan): 'none' | 'stacked' | 'apart' | 'mixed' {
 /** A host that runs etcd and nothing else; kubeadm makes no node of it. */
 export const runsEtcdAlone = ({ roles }: Pick<PlanHost, 'roles'>): boolean =>
   roles.length > 0 && roles.every((role) => role === 'etcd');
+
+/** Hosts of its own that Slipway sets etcd up on; none where it runs on the control planes, or the cluster was there before. */
+export const etcdHostsOf = (plan: Plan): PlanHost[] =>
+  etcdLayout(plan) === 'apart' && !onExistingCluster(plan) ? hostsWithRole(plan, 'etcd') : [];
+
+/** Hosts that are nodes of the cluster. */
+export function nodeHostsOf(plan: Plan): PlanHost[] {
+  const apart = etcdHostsOf(plan);
+  return plan.hosts.filter((host) => !apart.includes(host));
+}
 
 /** Hosts that run a member of the etcd that Slipway sets up. */
 export const etcdMembers = (plan: Plan): PlanHost[] =>

@@ -86,9 +86,7 @@ export function compile(plan: Plan, facts: FactsByHost, bundle: BundleIndex, pla
 }
 
 function compileSteps(plan: Plan, facts: FactsByHost, bundle: BundleIndex, planId: string): Runbook {
-  const refused = planUnsupported
-    .check({ plan, facts, bundle: null })
-    .find(({ values }) => values.choice !== 'etcdApart');
+  const [refused] = planUnsupported.check({ plan, facts, bundle: null });
   if (refused) throw new CompileError('unsupported', { path: refused.path ?? '', choice: `${refused.values.choice}` });
   const distribution = distributionSteps(plan);
   if (!distribution) {

@@ -53,11 +53,11 @@ export function goldenRunbook(name: string): Runbook {
   }
   if (name === 'add-hosts')
     return compileJoin({ planId: '', plan, facts, bundle: goldenBundle(), names: ['node-2', 'node-4'] });
-  if (name === 'upgrade-kubernetes' || name === 'upgrade-existing') {
+  if (['upgrade-kubernetes', 'upgrade-existing', 'upgrade-etcd-hosts'].includes(name)) {
     const accepted = { 'node-4': { alone: ['default/by-hand'], forced: ['web/shop-0'] } };
     const etcd = { oldest: '3.6.11', tag: '3.6.17-0' };
     const known = { plan, facts, bundle: goldenBundle('upgrade-kubernetes'), now: 'v1.36.3', kubelet: 'v1.36.3', etcd };
-    return compileUpgrade({ ...known, runtime: name === 'upgrade-kubernetes', atOnce: 2, accepted });
+    return compileUpgrade({ ...known, runtime: name !== 'upgrade-existing', atOnce: 2, accepted });
   }
   if (name === 'upgrade-rainbond') return compileRainbondUpgrade(plan, facts, goldenBundle());
   if (name === 'restore-mysql') {

@@ -82,7 +82,7 @@ function clusterWell({ first, controlPlanes }: Context, names: string[]): Step {
     needs: [],
     observe: 'exit 1',
     act: 'mkdir -p /var/lib/slipway/stamps',
-    verify: `${scriptFile('lib/operations/upgrade-kubernetes/gate.sh', { planes })}
+    verify: `${scriptFile('lib/operations/upgrade-kubernetes/gate.sh', { planes, voters: planes })}
 ${waitFor}
 wait_for 60 'all control planes' gate
 echo 'All control planes are well'`,

@@ -3,6 +3,7 @@ import { instancesOf, keepalived } from '@/lib/modules/entry/keepalived/host';
 import { vipsOf } from '@/lib/modules/entry/of-plan';
 import type { EntryContext } from '@/lib/modules/module';
 import { distributionOf, groupsOf } from '@/lib/modules/of-plan';
+import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import type { FactsByHost } from '@/lib/plan/facts';
 import { firstControlPlane } from '@/lib/plan/helm-host';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
@@ -76,7 +77,8 @@ export function compileRemoval(removal: Removal): Runbook {
   for (const group of gone ? [] : groupsOf(plan, host)) then(leaveGroup(group, host, runner));
   const held = before.of(host.name);
   if (!gone && held.length > 0) then(releaseAddresses(host, held));
-  if (controlPlane) then(removeMember(host, runner));
+  const apart = etcdHostsOf(plan);
+  if (controlPlane && apart.length === 0) then(removeMember(host, runner));
   if (!gone) {
     then(clean(plan, host, foreign?.etcdData ?? etcdFolder(plan)));
     if (plan.rainbond.kind !== 'none')
@@ -107,9 +109,9 @@ export function compileRemoval(removal: Removal): Runbook {
   const proof = `${waitFor}
 ${script('verify', {
   node: host.name,
-  nodes: others.map(({ name }) => name).join(' '),
+  nodes: others.flatMap((each) => (apart.includes(each) ? [] : [each.name])).join(' '),
   address: internalAddressOf(host),
-  own: internalAddressOf(runner),
+  own: apart.length > 0 ? '' : internalAddressOf(runner),
   api: `${api}:6443`,
 })}`;
   steps.push(

@@ -1,6 +1,6 @@
 import { isOutside, vipsOf } from '@/lib/modules/entry/of-plan';
 import { distributionOf, groupsOf } from '@/lib/modules/of-plan';
-import { etcdLayout } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf, etcdLayout } from '@/lib/plan/etcd-layout';
 import { type Plan, type PlanHost, serviceRoles } from '@/lib/plan/schema';
 import { isReachedBySsh } from '@/lib/plan/ssh-hosts';
 import { withoutHost } from '@/lib/plan/without-host';
@@ -15,6 +15,7 @@ export const refusalCodes = [
   'not-ours',
   'not-kubeadm',
   'etcd-apart',
+  'etcd-host',
   'no-host',
   'no-such-host',
   'last-control-plane',
@@ -52,8 +53,7 @@ export function refusedByPlan(plan: Plan, name: string): Refusal | null {
   });
   if (name === '') return refuse('no-host');
   if (!host) return refuse('no-such-host');
-  if (etcdLayout(plan) === 'apart' && host.roles.some((role) => role === 'control-plane' || role === 'etcd'))
-    return refuse('etcd-apart');
+  if (etcdLayout(plan) === 'apart' && host.roles.includes('etcd')) return refuse('etcd-host');
   const after = withoutHost(plan, name);
   const lastOf = (role: PlanHost['roles'][number]) =>
     host.roles.includes(role) && !after.hosts.some(({ roles }) => roles.includes(role));
@@ -76,6 +76,10 @@ export function refusedByPlan(plan: Plan, name: string): Refusal | null {
   return null;
 }
 
+/** Whether a member of etcd leaves with it. */
+const hasMember = (plan: Plan, host: PlanHost): boolean =>
+  host.roles.includes('control-plane') && etcdHostsOf(plan).length === 0;
+
 const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
 
 /** What the cluster and the host say against it, the gravest first; empty when nothing does. */
@@ -87,7 +91,7 @@ export function refusedNow(plan: Plan, host: PlanHost, gone: boolean, look: Look
   const refusals: Refusal[] = [];
   if (gone && (reached === '' || look.nodes[host.name])) refusals.push(refuse('still-there'));
   if (!gone && reached !== '') refusals.push(refuse('unreachable', { problem: reached }));
-  if (host.roles.includes('control-plane')) {
+  if (hasMember(plan, host)) {
     // After a restore on the hosts that were left, the plan still has control planes that are no members of etcd.
     const others = plan.hosts.filter(({ name }) => name !== host.name && name in look.etcd);
     const healthy = others.filter(({ name }) => look.etcd[name] && look.nodes[name]).length;
@@ -123,7 +127,9 @@ export function risksOf(plan: Plan, host: PlanHost, gone: boolean, look: Look): 
     ...(below.length > 0 && { below }),
   });
   const planes = plan.hosts.filter(({ roles }) => roles.includes('control-plane')).length;
-  const loses = host.roles.includes('control-plane') && !gone && spare(planes - 1) < spare(planes);
+  // Without etcd one control plane is enough, so only the last but one counts.
+  const weaker = hasMember(plan, host) ? spare(planes - 1) < spare(planes) : planes === 2;
+  const loses = host.roles.includes('control-plane') && !gone && weaker;
   return [
     ...(alone.length > 0 ? [risk('alone', { count: alone.length }, alone.map(podSaid))] : []),
     ...(stuck.length > 0 && !gone
@@ -212,7 +218,7 @@ export function stepsSaid(plan: Plan, host: PlanHost, gone: boolean): Said[] {
       values: { host: host.name, service: name },
     })),
     ...(gone || !virtual ? [] : [line('addresses')]),
-    ...(controlPlane ? [line('member')] : []),
+    ...(hasMember(plan, host) ? [line('member')] : []),
     ...(gone ? [] : [line('clean')]),
     line('node'),
     line('others'),

@@ -13,8 +13,10 @@ proved() {
   if grep -q "^$node=" <<< "$found"; then echo "$node is still a node"; return 1; fi
   read -r -a all <<< "$nodes"
   for name in "${all[@]}"; do grep -qxF -- "$name=True" <<< "$found" || { echo "node $name is not Ready"; return 1; }; done
-  member=$(member_of "$address") || { echo "$member"; return 1; }
-  [ -z "$member" ] || { echo "etcd still has the member $member"; return 1; }
-  etcd_votes "$own" || return 1
+  if [ -n "$own" ]; then
+    member=$(member_of "$address") || { echo "$member"; return 1; }
+    [ -z "$member" ] || { echo "etcd still has the member $member"; return 1; }
+    etcd_votes "$own" || return 1
+  fi
   api_ready "$api" || return 1
 }

@@ -1,4 +1,6 @@
+import { etcdKey } from '@/lib/modules/distribution/kubeadm/etcd-hosts';
 import { distributionOf } from '@/lib/modules/of-plan';
+import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { adminKubeconfig } from '@/lib/runbook/kubernetes/kubeconfig';
 import { etcdSecretName } from '@/lib/runbook/rainbond/etcd';
@@ -7,6 +9,7 @@ import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { file, scriptHead, step, stepId, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import { compileBackup } from '../back-up-etcd/compile';
+import { renewEtcdHosts } from './of-etcd-hosts';
 
 const action = 'renew-certificates';
 
@@ -20,14 +23,17 @@ export function compileRenewal(plan: Plan, ill: PlanHost[] = []): Runbook {
   const controlPlanes = hostsWithRole(plan, 'control-plane');
   const workers = ill.filter((host) => !controlPlanes.includes(host));
   const addresses = controlPlanes.map(internalAddressOf);
-  const revived = controlPlanes.filter((host) => ill.includes(host)).map((host) => revive(host, pki));
+  const ofEtcd = renewEtcdHosts(plan, action, []);
+  const revived = controlPlanes
+    .filter((host) => ill.includes(host))
+    .map((host) => ({ ...revive(host, pki), needs: ofEtcd.map(({ id }) => id) }));
   const [first] = controlPlanes;
   const backup = (first ? compileBackup(plan, { host: first, newest: null }).steps : []).map((each) => ({
     ...each,
     phase: action,
-    needs: revived.map(({ id }) => id),
-    // etcd elsewhere is its owner's.
-    observe: `${scriptHead}[ ! -f ${manifests}/etcd.yaml ] || exit 1\n`,
+    needs: [...ofEtcd, ...revived].map(({ id }) => id),
+    // An etcd that Slipway didn't set up elsewhere is its owner's.
+    ...(ofEtcd.length === 0 && { observe: `${scriptHead}[ ! -f ${manifests}/etcd.yaml ] || exit 1\n` }),
   }));
   const steps = controlPlanes.map((host, index): Step => {
     const own = internalAddressOf(host);
@@ -57,10 +63,24 @@ echo "The API server's certificate is valid until $(openssl x509 -noout -enddate
     formatVersion: 1,
     kind: action,
     plan: plan.name,
-    hosts: [...controlPlanes, ...workers].map(({ name, address, roles }) => ({ name, address, roles })),
+    hosts: [...etcdHostsOf(plan), ...controlPlanes, ...workers].map(({ name, address, roles }) => ({
+      name,
+      address,
+      roles,
+    })),
     phases: [{ id: action }],
-    secrets: workers.length > 0 ? [{ id: 'bootstrap-token', scope: 'run', kind: 'bootstrap-token' }] : [],
-    steps: [...revived, ...backup, ...steps, ...signInAgain(workers, steps), ...copyForRainbond(plan, steps)],
+    secrets: [
+      ...(workers.length > 0 ? [{ id: 'bootstrap-token', scope: 'run', kind: 'bootstrap-token' }] : []),
+      ...(ofEtcd.length > 0 ? [etcdKey] : []),
+    ],
+    steps: [
+      ...ofEtcd,
+      ...revived,
+      ...backup,
+      ...steps,
+      ...signInAgain(workers, steps),
+      ...copyForRainbond(plan, steps),
+    ],
     watch: { kubeconfigOutput: adminKubeconfig(plan).id, namespaces: ['kube-system'] },
   });
 }

@@ -1,6 +1,7 @@
 import type { V1Node } from '@kubernetes/client-node';
 import { askCluster } from '@/lib/cluster/open-reader';
 import { nodeReady } from '@/lib/kubernetes/cluster-state';
+import { nodeHostsOf } from '@/lib/plan/etcd-layout';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 import { problemOf } from '../problem-of';
 import { reach } from '../reached-host';
@@ -19,7 +20,7 @@ export async function illHosts(planId: string, plan: Plan): Promise<PlanHost[]> 
       return [];
     },
   );
-  const ill = plan.hosts.filter(({ name }) => !ready.includes(name));
+  const ill = nodeHostsOf(plan).filter(({ name }) => !ready.includes(name));
   const reached = await Promise.all(
     ill.map(async (host) => host.roles.includes('control-plane') || (await reach(host)) === ''),
   );

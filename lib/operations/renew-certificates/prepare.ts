@@ -1,3 +1,4 @@
+import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import { hostsWithRole } from '@/lib/plan/schema';
 import { apiPause } from '../api-pause';
 import { installedByKubeadm } from '../installed-by-kubeadm';
@@ -7,13 +8,21 @@ import { illHosts } from './ill-hosts';
 
 /** From the plan as it was installed. */
 export async function prepareRenewal(planId: string): Promise<Prepared> {
-  const found = await installedByKubeadm(planId, { stacked: true });
+  const found = await installedByKubeadm(planId, { withEtcd: true });
   if (found.refusal) return { ...found.refusal, form: {} };
   const { plan, revision } = found;
   const ill = await illHosts(planId, plan);
   const count = hostsWithRole(plan, 'control-plane').length;
-  const values = { hosts: ill.map(({ name }) => name), count };
-  const texts = [...(ill.length > 0 ? ['expired'] : []), 'snapshot', 'renew', 'restart', 'kubeconfig'];
+  const members = etcdHostsOf(plan).map(({ name }) => name);
+  const values = { hosts: ill.map(({ name }) => name), members, count, etcd: members.length > 0 ? 'apart' : 'stacked' };
+  const texts = [
+    ...(members.length > 0 ? ['etcd'] : []),
+    ...(ill.length > 0 ? ['expired'] : []),
+    'snapshot',
+    'renew',
+    'restart',
+    'kubeconfig',
+  ];
   const lines = texts.map((text) => ({ text, values }));
   const stays = ['applications', 'authority', 'copies'].map((text) => ({ text }));
   return {

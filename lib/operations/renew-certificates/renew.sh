@@ -7,7 +7,7 @@
 . lib/runbook/kubernetes/api-ready.sh
 . lib/runbook/kubernetes/etcd.sh
 . lib/runbook/kubernetes/processes.sh
-. lib/modules/distribution/kubeadm/kubeadm.sh
+. lib/operations/renew-certificates/renew-all.sh
 
 manifests=/etc/kubernetes/manifests
 now=$(date -u +%Y%m%dT%H%M%SZ)
@@ -39,7 +39,7 @@ kept=/var/lib/slipway/certificates/$now
 (umask 077; mkdir -p "$kept")
 cp -a /etc/kubernetes/pki /etc/kubernetes/*.conf "$kept/"
 echo "The certificates of before are kept in $kept"
-kubeadm certs renew all 2>&1 | uncoloured
+renew_all
 root_kubeconfig
 
 for component in "${components[@]}"; do before[$component]=$(processes "$component") || true; done

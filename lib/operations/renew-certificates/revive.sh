@@ -4,7 +4,7 @@
 : "${node?name of the Node that this host is}"
 . lib/operations/renew-certificates/all-valid.sh
 . lib/runbook/kubernetes/processes.sh
-. lib/modules/distribution/kubeadm/kubeadm.sh
+. lib/operations/renew-certificates/renew-all.sh
 
 kept=/var/lib/slipway/certificates/$(date -u +%Y%m%dT%H%M%SZ)
 (umask 077; mkdir -p "$kept")
@@ -22,7 +22,7 @@ if ! kubelet_valid; then
 fi
 components=
 if ! all_valid; then
-  kubeadm certs renew all 2>&1 | uncoloured
+  renew_all
   components=$(processes etcd kube-apiserver kube-controller-manager kube-scheduler) || true
 fi
 systemctl start containerd

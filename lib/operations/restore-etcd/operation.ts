@@ -12,7 +12,7 @@ export const restoreEtcd = {
   form: z.object({
     /** Id of the snapshot; '' is the newest. */
     snapshot: z.string().max(36).default(''),
-    /** Name of the one control plane that is left, when the others are lost. */
+    /** Name of the one host of etcd that is left, when the others are lost. */
     on: z.string().max(253).default(everyControlPlane),
   }),
   danger: 'destroys',

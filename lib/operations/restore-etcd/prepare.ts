@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { distributionOf } from '@/lib/modules/of-plan';
-import { hostsWithRole, type Plan } from '@/lib/plan/schema';
+import { etcdHostsOf, etcdMembers } from '@/lib/plan/etcd-layout';
+import type { Plan } from '@/lib/plan/schema';
 import type { Snapshot } from '@/lib/store/snapshots';
 import { installedByKubeadm } from '../installed-by-kubeadm';
 import { type Prepared, refusal, type Said, type Section } from '../prepared';
@@ -13,16 +14,16 @@ type Form = z.output<typeof restoreEtcd.form>;
 
 /** From the plan as it was installed. */
 export async function prepareRestore(planId: string, asked: Form): Promise<Prepared> {
-  const found = await installedByKubeadm(planId, { stacked: true });
+  const found = await installedByKubeadm(planId, { withEtcd: true });
   if (found.refusal) return { ...found.refusal, form: asked };
   const { plan, revision } = found;
   const chosen = await chosenSnapshot(planId, 'etcd', asked.snapshot);
   const { snapshot } = chosen;
-  const controlPlanes = hostsWithRole(plan, 'control-plane');
-  const hosts = controlPlanes.filter(({ name }) => asked.on === everyControlPlane || asked.on === name);
+  const members = etcdMembers(plan);
+  const hosts = members.filter(({ name }) => asked.on === everyControlPlane || asked.on === name);
   const form = { ...asked, snapshot: snapshot?.id ?? asked.snapshot };
   const about = { plan, revision, form };
-  const names = controlPlanes.map(({ name }) => name).join(', ');
+  const names = members.map(({ name }) => name).join(', ');
   if (!snapshot) return { ...about, ...refusal(chosen.why) };
   if (hosts.length === 0) return { ...about, ...refusal('no-such-host', { host: asked.on, names }) };
   const runbook = compileRestore(plan, hosts, fileOfSnapshot(planId, snapshot));
@@ -30,13 +31,13 @@ export async function prepareRestore(planId: string, asked: Form): Promise<Prepa
     ...about,
     choices: {
       snapshot: chosen.all.map((each) => ({ value: each.id, text: nameOf(each) })),
-      on: [everyControlPlane, ...controlPlanes.map(({ name }) => name)].map((value) => ({
+      on: [everyControlPlane, ...members.map(({ name }) => name)].map((value) => ({
         value,
         text: value === everyControlPlane ? names : value,
       })),
     },
     runbook,
-    sections: async () => restoreSections(plan, snapshot, hosts.length < controlPlanes.length, runbook.begins),
+    sections: async () => restoreSections(plan, snapshot, hosts.length < members.length, runbook.begins),
   };
 }
 
@@ -56,6 +57,7 @@ function restoreSections(plan: Plan, snapshot: Snapshot, onOne: boolean, begins 
     found: snapshot.about['kubernetes-version'] ?? '',
     needed: plan.kubernetes.version,
     host: begins,
+    etcd: etcdHostsOf(plan).length > 0 ? 'apart' : 'stacked',
   };
   const lines = (texts: string[]): Said[] => texts.map((text) => ({ text: `what.${text}`, values }));
   const minor = (version: string) => version.replace(/^v/, '').split('.').slice(0, 2).join('.');

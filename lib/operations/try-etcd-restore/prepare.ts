@@ -1,7 +1,8 @@
 import type { z } from 'zod';
+import { etcdMembers } from '@/lib/plan/etcd-layout';
 import { installedByKubeadm } from '../installed-by-kubeadm';
 import { type Prepared, refusal } from '../prepared';
-import { chosenControlPlane } from '../reached-host';
+import { chosenHost } from '../reached-host';
 import { chosenSnapshot, momentOf } from '../snapshots/chosen-snapshot';
 import { fileOfSnapshot } from '../snapshots/snapshot-file';
 import { compileTrial } from './compile';
@@ -11,13 +12,13 @@ type Form = z.output<typeof tryEtcdRestore.form>;
 
 /** From the plan as it was installed. */
 export async function prepareTrial(planId: string, asked: Form): Promise<Prepared> {
-  const found = await installedByKubeadm(planId, { stacked: true });
+  const found = await installedByKubeadm(planId, { withEtcd: true });
   if (found.refusal) return { ...found.refusal, form: asked };
   const { plan, revision } = found;
   const chosen = await chosenSnapshot(planId, 'etcd', asked.snapshot);
   const { snapshot } = chosen;
   if (!snapshot) return { plan, revision, form: asked, ...refusal(chosen.why) };
-  const host = await chosenControlPlane(plan, asked.host);
+  const host = await chosenHost(etcdMembers(plan), asked.host);
   const form = { snapshot: snapshot.id, host: host.name };
   const values = { host: host.name, time: momentOf(snapshot) };
   return {

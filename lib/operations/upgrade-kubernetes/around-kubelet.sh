@@ -19,5 +19,5 @@ after_kubelet() {
     sleep 1
   done
   wait_for 240 'the API server' api_ready "$own:6443"
-  wait_for 120 'etcd' etcd_votes "$own"
+  [ ! -f /etc/kubernetes/manifests/etcd.yaml ] || wait_for 120 'etcd' etcd_votes "$own"
 }

@@ -1,3 +1,4 @@
+import { etcdKey } from '@/lib/modules/distribution/kubeadm/etcd-hosts';
 import { installation, kubelet } from '@/lib/modules/distribution/kubeadm/kubelet';
 import { instancesOf } from '@/lib/modules/entry/keepalived/host';
 import { onExistingCluster } from '@/lib/modules/of-plan';
@@ -22,6 +23,8 @@ import { quote } from '@/lib/text/quote';
 import { type ScriptParameters, scriptFile } from '@/lib/text/script-file';
 import { compileBackup } from '../back-up-etcd/compile';
 import { copyForRainbond } from '../renew-certificates/compile';
+import { renewEtcdHosts } from '../renew-certificates/of-etcd-hosts';
+import { etcdHostUpgrade, newerPatch } from './etcd-hosts';
 
 export type Upgrade = {
   /** As the cluster is to be, with the new version. */
@@ -64,22 +67,24 @@ export const isNewMinor = (now: string, version: string): boolean => kubernetesM
  * @throws CompileError for what the bundle lacks
  */
 export function compileUpgrade(upgrade: Upgrade): Runbook {
-  const { plan, facts, etcd } = upgrade;
+  const { plan, facts } = upgrade;
   // Hosts have what packages bring: whether they can decompress is in their facts.
   const bundle = { ...upgrade.bundle, files: upgrade.bundle.files.filter(({ path }) => !path.startsWith('packages/')) };
   const context = contextOf(plan, facts, bundle);
-  const { first, controlPlanes, hosts, workers } = context;
+  const { first, controlPlanes, hosts, workers, etcdHosts } = context;
   const host = plan.hosts.find(({ name }) => name === first.name);
   if (!host) throw new Error(`the plan has no ${first.name}`);
 
-  const images = outOfInstall(hosts.flatMap((each) => importImages(context, each)));
+  const images = outOfInstall([...hosts, ...etcdHosts].flatMap((each) => importImages(context, each)));
   const programs = hosts.map((each) => program(context, each));
   const checks = inTurn(controlPlanes, [...images, ...programs].map(idOf), (each) => [check(context, each)]);
   const backup = compileBackup(plan, { host, newest: null }).steps.map((each) => ({ ...each, needs: lastOf(checks) }));
-  const etcds = etcd
-    ? inTurn(controlPlanes, backup.map(idOf), (each) => [newerEtcd(upgrade, context, each, etcd)])
-    : [];
-  const planes = inTurn(controlPlanes, lastOf([...backup, ...etcds]), (each) => [controlPlane(upgrade, context, each)]);
+  const etcds = etcdSteps(upgrade, context, backup.map(idOf));
+  // kubeadm renews all other certificates on its way.
+  const renewed = renewEtcdHosts(plan, 'upgrade-etcd', lastOf(etcds));
+  const planes = inTurn(controlPlanes, [...lastOf([...backup, ...etcds]), ...renewed.map(idOf)], (each) => [
+    controlPlane(upgrade, context, each),
+  ]);
   // kubeadm renews the certificates of what it upgrades.
   const copies = copyForRainbond(plan, planes).map((each) => ({ ...each, phase: 'upgrade-control-planes' }));
   const ownNodes = inTurn(controlPlanes, lastOf(planes), (each) => node(upgrade, context, each, each));
@@ -87,7 +92,7 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
   const opened = nodes.filter(({ action }) => action === 'upgrade-return').map(idOf);
   const { steps: network, namespaces } = networkOf(context, [...opened, ...copies.map(idOf)]);
   const steps = [
-    ...[...images, ...programs, ...checks, ...backup, ...etcds, ...planes, ...copies, ...nodes],
+    ...[...images, ...programs, ...checks, ...backup, ...etcds, ...renewed, ...planes, ...copies, ...nodes],
     ...[...network, verify(context, lastOf(network))],
   ];
   return withDownloads(
@@ -95,9 +100,9 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
       formatVersion: 1,
       kind: 'upgrade-kubernetes',
       plan: plan.name,
-      hosts: hosts.map(({ name, address, roles }) => ({ name, address, roles })),
+      hosts: [...hosts, ...etcdHosts].map(({ name, address, roles }) => ({ name, address, roles })),
       phases: phases.filter((id) => steps.some(({ phase }) => phase === id)).map((id) => ({ id })),
-      secrets: [],
+      secrets: renewed.length > 0 ? [etcdKey] : [],
       steps: withoutMilestones(steps),
       kubernetes: plan.kubernetes.version,
       watch: {
@@ -132,6 +137,22 @@ function inTurn(hosts: Target[], needs: string[], stepsOf: (host: Target) => Ste
   }
   return steps;
 }
+
+/** The patch that the next minor version of etcd needs, on every member. On hosts of its own the new version follows; on control planes kubeadm brings it. */
+function etcdSteps(upgrade: Upgrade, context: Context, needs: string[]): Step[] {
+  const { etcd, runtime } = upgrade;
+  const { controlPlanes, etcdHosts } = context;
+  if (etcdHosts.length === 0)
+    return etcd ? inTurn(controlPlanes, needs, (each) => [newerEtcd(upgrade, context, each, etcd)]) : [];
+  const steps = [
+    ...(etcd ? etcdHosts.map((each) => newerPatch(context, each, etcd)) : []),
+    ...etcdHosts.flatMap((each) => etcdHostUpgrade(context, each, runtime)),
+  ];
+  return chained(steps, needs);
+}
+
+const chained = (steps: Step[], needs: string[] = []): Step[] =>
+  steps.map((each, index) => ({ ...each, needs: index === 0 ? needs : lastOf(steps.slice(0, index)) }));
 
 /** The first one alone: what goes wrong goes wrong on one host. */
 function workerSteps(upgrade: Upgrade, context: Context, workers: Target[], needs: string[]): Step[] {
@@ -185,7 +206,11 @@ echo 'kubeadm ${version} is there'`,
   });
 }
 
-const planesOf = ({ controlPlanes }: Context): string => controlPlanes.map(({ address }) => address).join(' ');
+/** What has to be well, for `gate.sh`. @param but the host that is about to stop */
+function gateOf({ controlPlanes, etcdHosts }: Context, but?: Target): { planes: string; voters: string } {
+  const addresses = (hosts: Target[]) => hosts.flatMap((each) => (each === but ? [] : [each.address])).join(' ');
+  return { planes: addresses(controlPlanes), voters: addresses(etcdHosts.length > 0 ? etcdHosts : controlPlanes) };
+}
 
 function check(context: Context, host: Target): Step {
   const { version } = context.plan.kubernetes;
@@ -196,12 +221,12 @@ function check(context: Context, host: Target): Step {
     needs: [],
     observe: 'exit 1',
     act: script('check', {
-      ...{ version, planes: planesOf(context), pause: artifactsFor(context, host).pause },
+      ...{ version, ...gateOf(context), pause: artifactsFor(context, host).pause },
       ...nodesParameters(context),
       first: host === context.first ? 'yes' : 'no',
       config: '/run/slipway/upgrade-check/kubeadm.yaml',
     }),
-    verify: `${script('gate', { planes: planesOf(context) })}
+    verify: `${script('gate', gateOf(context))}
 gate
 echo 'All control planes are well'`,
     deadlineSeconds: { act: 900 },
@@ -215,7 +240,7 @@ function entryParameters(context: Context, host: Target): ScriptParameters {
   const shared = instances.every(({ members }) => members.length > 1);
   const api = instances.find(({ name }) => name === 'kubernetes')?.vip.address;
   return {
-    planes: context.controlPlanes.flatMap(({ address }) => (address === host.address ? [] : [address])).join(' '),
+    ...gateOf(context, host),
     own: host.address,
     addresses: shared ? instances.map(({ vip }) => vip.address).join(' ') : '',
     api: shared && api ? `${api}:6443` : '',
@@ -342,7 +367,7 @@ echo ${quote(`${host.name} is Ready with ${version}`)}`,
     newKubelet(context, host, newMinor),
     open,
   ];
-  return steps.map((each, index) => ({ ...each, needs: lastOf(steps.slice(0, index)) }));
+  return chained(steps);
 }
 
 /** For a host that Slipway didn't set up: the programs alone, without the units of an install. */
@@ -393,7 +418,7 @@ function verify(context: Context, needs: string[]): Step {
     needs,
     observe: 'exit 1',
     act: "echo 'Looking at the versions of all hosts'",
-    verify: `${script('gate', { planes: planesOf(context) })}
+    verify: `${script('gate', gateOf(context))}
 ${waitFor}
 versions() {
   local other

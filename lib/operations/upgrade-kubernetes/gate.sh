@@ -1,22 +1,23 @@
 #!/bin/bash
-# `gate`: whether another control plane may stop: these members of etcd vote and know one leader, none has an alarm, and these API servers say that they are ready.
+# `gate`: whether another control plane or member of etcd may stop: these members of etcd vote and know one leader, none has an alarm, and these API servers say that they are ready.
 : "${planes?addresses of the control planes that have to be well, with blanks between; or empty}"
+: "${voters?the same for the members of etcd}"
 . lib/runbook/kubernetes/api-ready.sh
 . lib/runbook/kubernetes/etcd.sh
 
 gate() {
   local members others alarms address leader='' found
-  [ -n "$planes" ] || return 0
-  members=$(etcd_members "${planes%% *}") || { echo "etcd at ${planes%% *} does not tell its members"; return 1; }
+  [ -n "$voters" ] || return 0
+  members=$(etcd_members "${voters%% *}") || { echo "etcd at ${voters%% *} does not tell its members"; return 1; }
   others=$(grep -v ' voter started ' <<< "$members" || true)
   [ -z "$others" ] || { echo "etcd has a member that does not vote: $others"; return 1; }
-  for address in $planes; do
+  for address in $voters; do
     etcd_votes "$address" || return 1
     found=$(etcd_ask "$address" maintenance/status '{}' | grep -o '"leader":"[0-9]*"') || return 1
     [ "${leader:-$found}" = "$found" ] || { echo 'the members of etcd know different leaders'; return 1; }
     leader=$found
-    api_ready "$address:6443" || return 1
   done
-  alarms=$(etcd_ask "${planes%% *}" maintenance/alarm '{"action":"GET"}') || { echo 'etcd does not tell its alarms'; return 1; }
+  for address in $planes; do api_ready "$address:6443" || return 1; done
+  alarms=$(etcd_ask "${voters%% *}" maintenance/alarm '{"action":"GET"}') || { echo 'etcd does not tell its alarms'; return 1; }
   case $alarms in *'"alarm":"'*) echo "etcd has an alarm: ${alarms#*\"alarms\":}"; return 1 ;; esac
 }

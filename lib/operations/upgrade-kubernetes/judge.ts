@@ -4,6 +4,7 @@ import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { bundleVersions } from '@/lib/plan/bundle-versions';
 import { recommendedInsteadOf } from '@/lib/plan/containerd-lines';
+import { etcdHostsOf, nodeHostsOf } from '@/lib/plan/etcd-layout';
 import { firstControlPlane } from '@/lib/plan/helm-host';
 import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { isAtLeast, kubernetesMinor } from '@/lib/plan/version';
@@ -123,9 +124,9 @@ export function risksOf({ plan, version, look }: Pick<Upgrading, 'plan' | 'versi
           ),
         ]
       : []),
-    ...(planes < 3 ? [risk('few', { count: planes })] : []),
+    ...(planes < (etcdHostsOf(plan).length > 0 ? 2 : 3) ? [risk('few', { count: planes })] : []),
     // With one node there is no other place for a pod.
-    ...(newMinor && plan.hosts.length === 1 ? [risk('one')] : []),
+    ...(newMinor && nodeHostsOf(plan).length === 1 ? [risk('one')] : []),
   ];
 }
 
@@ -210,7 +211,8 @@ export function suppliesSaid({ plan, index, runbook }: Pick<Upgrading, 'plan' | 
 /** What the run does, in its order. */
 function stepsSaid({ plan, version, look, runbook }: Upgrading): Said[] {
   const newMinor = isNewMinor(look.running.kubelet, version);
-  const workers = plan.hosts.length - hostsWithRole(plan, 'control-plane').length;
+  const members = etcdHostsOf(plan).map(({ name }) => name);
+  const workers = nodeHostsOf(plan).length - hostsWithRole(plan, 'control-plane').length;
   const etcd = runbook.steps.some(({ action }) => action === 'upgrade-etcd');
   const line = (text: string, values: Said['values'] = {}): Said => ({
     text: `does.${text}`,
@@ -220,6 +222,7 @@ function stepsSaid({ plan, version, look, runbook }: Upgrading): Said[] {
     line('prepare'),
     line('snapshot'),
     ...(etcd ? [line('etcd', { found: look.etcd })] : []),
+    ...(members.length > 0 ? [line('etcd-hosts', { hosts: members })] : []),
     line('control-planes', { hosts: hostsWithRole(plan, 'control-plane').map(({ name }) => name) }),
     line(newMinor ? 'nodes' : 'kubelets'),
     ...(workers > 0

@@ -15,7 +15,7 @@ replace_components() {
   else
     "$1" upgrade node --ignore-preflight-errors="$ignored" ${patches:+--patches="$patches"} 2>&1 | uncoloured
   fi
-  wait_for 120 'etcd' etcd_votes "$own"
+  [ ! -f /etc/kubernetes/manifests/etcd.yaml ] || wait_for 120 'etcd' etcd_votes "$own"
   wait_for 120 'the API server' api_ready "$own:6443"
 }
 kubeadm_upgrade() {

@@ -7,8 +7,10 @@ import { ApiClient } from '@/lib/kubernetes/api-client';
 import { nodeReady, podReady } from '@/lib/kubernetes/cluster-state';
 import { selects } from '@/lib/kubernetes/label-selector';
 import { amount, podRequests } from '@/lib/kubernetes/pod-requests';
-import { hostsWithRole, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { etcdHostsOf, nodeHostsOf } from '@/lib/plan/etcd-layout';
+import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { isAtLeast } from '@/lib/plan/version';
+import { scriptFile } from '@/lib/text/script-file';
 import { type KubeadmSettings, kubeadmSettings } from '../kubeadm-settings';
 import { problemOf } from '../problem-of';
 import { type Look, lookAt } from '../remove-host/look';
@@ -49,7 +51,8 @@ export async function readCluster(made: MadeCluster): Promise<UpgradeReading> {
     const { api, close } = await openMade(made);
     try {
       const asked = Promise.all(hostsWithRole(plan, 'control-plane').map((host) => askedOf(host, made.kubeconfig)));
-      return { ok: true, look: await lookForUpgrade(api, plan, await asked), settings: await kubeadmSettings(api) };
+      const [apis, members] = await Promise.all([asked, Promise.all(etcdHostsOf(plan).map(memberOn))]);
+      return { ok: true, look: await lookForUpgrade(api, plan, apis, members), settings: await kubeadmSettings(api) };
     } finally {
       await close();
     }
@@ -58,9 +61,27 @@ export async function readCluster(made: MadeCluster): Promise<UpgradeReading> {
   }
 }
 
+const connectTo = async (host: PlanHost) =>
+  connect(await targetOf(host), { timeoutMs: connectMs, patienceMs: connectMs });
+
+/** A member of etcd on a host of its own, of which no pod tells. `version` is '' while it doesn't vote. */
+type Member = { name: string; version: string };
+
+async function memberOn(host: PlanHost): Promise<Member> {
+  const connection = await connectTo(host);
+  const own = internalAddressOf(host);
+  try {
+    const script = `${scriptFile('lib/operations/upgrade-kubernetes/etcd-version.sh')}
+if etcd_votes ${own} > /dev/null; then etcd_version ${own}; fi`;
+    return { name: host.name, version: (await connection.must(script, { deadlineMs })).trim() };
+  } finally {
+    connection.close();
+  }
+}
+
 /** Each API server counts for itself. */
 async function askedOf(host: PlanHost, kubeconfig: string): Promise<Asked> {
-  const connection = await connect(await targetOf(host), { timeoutMs: connectMs, patienceMs: connectMs });
+  const connection = await connectTo(host);
   try {
     const api = await ApiClient.open({ kubeconfig, tunnel: () => connection.forward('127.0.0.1', 6443) });
     try {
@@ -89,7 +110,12 @@ function remembering(api: Asking): Asking {
 }
 
 /** @throws KubernetesApiError */
-export async function lookForUpgrade(client: Asking, plan: Plan, asked: Asked[]): Promise<UpgradeLook> {
+export async function lookForUpgrade(
+  client: Asking,
+  plan: Plan,
+  asked: Asked[],
+  members: Member[] = [],
+): Promise<UpgradeLook> {
   const api = remembering(client);
   const [nodes, pods, budgets, deprecated, helm] = await Promise.all([
     api.list<V1Node>('/api/v1/nodes', { deadlineMs }),
@@ -98,7 +124,8 @@ export async function lookForUpgrade(client: Asking, plan: Plan, asked: Asked[])
     whoUses(client, asked),
     helmReleases(client),
   ]);
-  const drains = await Promise.all(plan.hosts.map(async ({ name }) => [name, await lookAt(api, name)] as const));
+  const hosts = nodeHostsOf(plan);
+  const drains = await Promise.all(hosts.map(async ({ name }) => [name, await lookAt(api, name)] as const));
   const servers = versionsOf(pods, 'kube-apiserver');
   const kubelets = nodes.flatMap(({ status }) => status?.nodeInfo?.kubeletVersion ?? []);
   const runtimes = nodes.flatMap(
@@ -108,11 +135,14 @@ export async function lookForUpgrade(client: Asking, plan: Plan, asked: Asked[])
   const names = nodes.map(({ metadata }) => metadata?.name ?? '');
   return {
     running: { oldest: oldestOf(servers), newest: oldestOf(servers, true), kubelet: oldestOf(kubelets) },
-    etcd: oldestOf(versionsOf(pods, 'etcd')).split('-')[0] ?? '',
+    etcd:
+      oldestOf([...versionsOf(pods, 'etcd'), ...members.flatMap(({ version }) => version || [])]).split('-')[0] ?? '',
     containerd: oldestOf(runtimes),
     ill: plan.hosts.flatMap(({ name, roles }) => {
+      const member = members.find((each) => each.name === name);
+      if (member) return member.version === '' ? [name] : [];
       const ready = nodes.some((node) => node.metadata?.name === name && nodeReady(node) === 'ready');
-      const parts = roles.includes('control-plane') ? ['etcd', 'kube-apiserver'] : [];
+      const parts = roles.includes('control-plane') ? [...(members.length > 0 ? [] : ['etcd']), 'kube-apiserver'] : [];
       const well = parts.every((part) =>
         partsOf(pods, part).some((pod) => pod.spec?.nodeName === name && podReady(pod)),
       );
@@ -147,7 +177,9 @@ const ended = ({ status }: V1Pod): boolean => status?.phase === 'Succeeded' || s
  * fullest find room on the others. More would only wait for each other.
  */
 function emptyAtOnce(plan: Plan, nodes: V1Node[], pods: V1Pod[], budgets: V1PodDisruptionBudget[]): number {
-  const workers = plan.hosts.filter(({ roles }) => !roles.includes('control-plane')).map(({ name }) => name);
+  const workers = nodeHostsOf(plan)
+    .filter(({ roles }) => !roles.includes('control-plane'))
+    .map(({ name }) => name);
   const running = pods.filter((pod) => !ended(pod));
   const allowed = budgets.flatMap(({ metadata, spec, status }) => {
     const own = running.filter(

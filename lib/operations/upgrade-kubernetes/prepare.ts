@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import { installedOf, madeCluster } from '@/lib/cluster/installed';
 import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
-import { etcdLayout } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import { etcdStepFor } from '@/lib/plan/etcd-step';
 import type { FactsByHost } from '@/lib/plan/facts';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
@@ -32,7 +32,6 @@ export async function prepareUpgrade(planId: string, asked: Form): Promise<Prepa
   if (!isKubeadmCluster(newest)) return refuse('not-ours');
   const made = installed && (await madeCluster(planId));
   if (!made) return refuse('no-cluster');
-  if (etcdLayout(installed.plan) === 'apart') return refuse('etcd-apart');
   const changes = uninstalledChanges(installed, newest);
   if (changes.length > 0) return refuse('changed', { parts: changes.join(', ') });
 
@@ -41,7 +40,7 @@ export async function prepareUpgrade(planId: string, asked: Form): Promise<Prepa
   if (bundle && !bundle.ok) return refuse(bundle.code, bundle.values);
   const { look, settings } = reading;
   if (!settings) return refuse('not-ours');
-  if (settings.etcd.external) return refuse('etcd-apart');
+  if (settings.etcd.external && etcdHostsOf(newest).length === 0) return refuse('etcd-apart');
   if (look.containerd === '') return refuse('no-containerd');
   const { fit, unfit } = sortVersions(bundle ? versionsIn(bundle.index) : knownReleases(look.running), look.running);
   const version = asked.version || usualChoice(fit, look.running) || '';

@@ -12,7 +12,7 @@ runs_version() {
     grep -q "image: .*/$component:$version\"\?$" "/etc/kubernetes/manifests/$component.yaml" || { echo "$component is not of $version"; return 1; }
   done
   api_ready "$own:6443" || return 1
-  etcd_votes "$own" || return 1
+  [ ! -f /etc/kubernetes/manifests/etcd.yaml ] || etcd_votes "$own" || return 1
   found=$(kubectl --server "https://$own:6443" get --raw /version | grep -o '"gitVersion": *"[^"]*"' | cut -d'"' -f4) || { echo 'the API server does not tell its version'; return 1; }
   [ "$found" = "$version" ] || { echo "the API server is $found, needed $version"; return 1; }
 }

@@ -42,7 +42,7 @@ describe('the gate before a control plane', () => {
   */readyz*) printf 200 ;;
 esac`,
     );
-    return run(`${script('gate', { planes: '10.0.0.1 10.0.0.2' })}\ngate`);
+    return run(`${script('gate', { planes: '10.0.0.1 10.0.0.2', voters: '10.0.0.1 10.0.0.2' })}\ngate`);
   };
 
   test('opens when every member votes for one leader and every API server is ready', () => {
@@ -51,7 +51,7 @@ esac`,
 
   test('asks no API server where there is no other control plane', () => {
     program('curl', 'exit 7');
-    expect(run(`${script('gate', { planes: '' })}\ngate`).status).toBe(0);
+    expect(run(`${script('gate', { planes: '', voters: '' })}\ngate`).status).toBe(0);
   });
 
   test.each([

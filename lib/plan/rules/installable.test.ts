@@ -92,7 +92,7 @@ test('each kind of storage, etcd, registry, database and Rainbond is named by it
 });
 
 test('hosts that run etcd apart from control planes do nothing else; a mixture is a rule’s to refuse', () => {
-  expect(found(samplePlan(() => {}, 'nine-hosts'))).toMatchObject([{ values: { choice: 'etcdApart' } }]);
+  expect(found(samplePlan(() => {}, 'nine-hosts'))).toEqual([]);
   const shared = samplePlan(({ hosts }) => void (hosts[4] as PlanHost).roles.push('worker'), 'nine-hosts');
   expect(found(shared)).toMatchObject([
     { values: { choice: 'etcdShared' }, section: 'hosts', path: 'hosts', hosts: ['node-5'] },

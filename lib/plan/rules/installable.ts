@@ -1,15 +1,13 @@
 import { sections, storedOnly } from '@/lib/modules/choices';
-import { firstNetwork, isStoredOnly, onExistingCluster } from '@/lib/modules/of-plan';
+import { firstNetwork, isStoredOnly } from '@/lib/modules/of-plan';
 import { oneNfsServer } from '@/lib/modules/storage/nfs-server/rules';
-import { etcdLayout } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import { type Found, rule } from '@/lib/plan/rule';
-import { hostsWithRole } from '@/lib/plan/schema';
 import { setCni } from './kubernetes';
 
 /** What a stored plan has chosen and Slipway can't install. `choice` has letters only, because ICU selects on it. */
 export const planUnsupported = rule('plan.unsupported', 'hosts', ({ plan }) => {
   const { distribution, cni } = plan.kubernetes;
-  const existing = onExistingCluster(plan);
   const found: Found[] = [];
   const say = (choice: string, path: string, more: Partial<Found>) =>
     found.push({ severity: 'block', path, values: { choice }, ...more });
@@ -25,13 +23,8 @@ export const planUnsupported = rule('plan.unsupported', 'hosts', ({ plan }) => {
   }
   if (plan.storage.kind === 'nfs-server' && plan.storage.mode !== 'single')
     say('nfsPair', 'storage.mode', { section: 'storage', fix: oneNfsServer.offer({}) });
-  // Where an existing cluster has its etcd is its own affair.
-  if (!existing && etcdLayout(plan) === 'apart') {
-    const shared = hostsWithRole(plan, 'etcd').filter(({ roles }) => roles.length > 1);
-    if (shared.length > 0) say('etcdShared', 'hosts', { hosts: shared.map((host) => host.name) });
-    // The steps are there; the choice opens when a whole install of them was seen.
-    else say('etcdApart', 'hosts', { hosts: hostsWithRole(plan, 'etcd').map((host) => host.name) });
-  }
+  const shared = etcdHostsOf(plan).filter(({ roles }) => roles.length > 1);
+  if (shared.length > 0) say('etcdShared', 'hosts', { hosts: shared.map((host) => host.name) });
   plan.hosts.forEach((host, index) => {
     if (host.roles.some(isStoredOnly)) say('serviceRole', `hosts.${index}.roles`, { hosts: [host.name] });
   });

@@ -10,7 +10,7 @@ import { etcdConfig, kubeletAloneConfig } from './kubeadm-config';
 
 /** The key of etcd's certificate authority: kept with the plan, so that a host that is installed anew gets the same authority. */
 export const etcdKey: SecretSpec = { id: 'etcd-authority', scope: 'plan', kind: 'hex-32' };
-const authority = (folder: string) => file(`${folder}/authority`, '0600', `@{secret:${etcdKey.id}}\n`);
+export const authority = (folder: string) => file(`${folder}/authority`, '0600', `@{secret:${etcdKey.id}}\n`);
 
 /** A member of etcd on a host of its own. One after the other, so that a new one is taken in while all others are well. */
 export function etcdMember(context: Context, host: Target): Step {

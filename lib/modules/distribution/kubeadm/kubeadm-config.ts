@@ -77,7 +77,7 @@ function clusterConfiguration(context: Context): Document {
 }
 
 /** Refuses what would silently have no effect. @throws CompileError */
-function checkedOverrides({ plan }: Context): string {
+function checkedOverrides({ plan }: Pick<Context, 'plan'>): string {
   const text = plan.kubernetes.overrides.kubeadm;
   for (const { kind } of overrideDocuments(text)) {
     if (!overridableKinds.includes(String(kind))) {
@@ -118,8 +118,15 @@ export function initConfig(context: Context, path: string): { file: StepFile; do
   return mergedYamlFile(path, '0600', documents, overridesOfNodes(context));
 }
 
+type Place = Pick<Target, 'name' | 'address'>;
+
 /** For the phases of `kubeadm init` that make etcd's certificates, and its static pod on a host of its own. */
-export function etcdConfig(context: Context, host: Target, folder: string, certificatesDir = pki): StepFile {
+export function etcdConfig(
+  context: Pick<Context, 'plan'> & { etcdHosts: Place[] },
+  host: Place,
+  folder: string,
+  certificatesDir = pki,
+): StepFile {
   const cluster = context.etcdHosts.map(({ name, address }) => `${name}=https://${address}:2380`).join(',');
   const documents: Document[] = [
     {

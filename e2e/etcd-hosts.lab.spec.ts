@@ -1,0 +1,205 @@
+import { writeFile } from 'node:fs/promises';
+import { expect, type Page, test } from '@playwright/test';
+import { type RunningConsole, startConsole } from './console';
+import {
+  acceptAnew,
+  artifacts,
+  createOwner,
+  install,
+  openStep,
+  planAddress,
+  planForLab,
+  review,
+  saved,
+} from './journey';
+import { type LabFacts, lab } from './lab';
+import { picturesOf } from './looks';
+import {
+  backUpEtcd,
+  expireCertificates,
+  installZstd,
+  nextBundle,
+  nextVersion,
+  reviewRemoval,
+  startRemoval,
+  startRestore,
+  startTyped,
+  whileWriting,
+} from './operations';
+import { endsWell } from './run-log';
+
+/** Three control planes whose etcd has three hosts of its own: the install, and every operation that has to know it. */
+test.describe.configure({ mode: 'serial' });
+test.skip(process.env.SLIPWAY_E2E_ETCD_HOSTS !== '1', 'asked for by name: see CONTRIBUTING.md');
+
+const planes = ['node1', 'node2', 'node3'];
+const members = ['node4', 'node5', 'node6'];
+const ready = (names: string[]) => names.map((name) => `${name} Ready`);
+let facts: LabFacts;
+let running: RunningConsole;
+let page: Page;
+let plan = '';
+
+test.beforeAll(async ({ browser }) => {
+  await lab.run('bundle', 'standin');
+  facts = await lab.fresh(6);
+  await installZstd(facts);
+  running = await startConsole();
+  page = await browser.newPage();
+  await createOwner(page, running.ownerLink);
+});
+test.afterAll(async () => {
+  if (process.env.SLIPWAY_E2E_KEEP) return;
+  await running?.stop(page);
+  await lab.run('down');
+});
+
+const ends = (text: string | RegExp) => endsWell(page, page.getByText(text));
+
+async function open(link: string): Promise<void> {
+  await page.goto(`${plan}/cluster`);
+  await page.getByRole('link', { name: link }).first().click();
+}
+
+async function installed(text: string | RegExp): Promise<void> {
+  await page.goto(plan);
+  await review(page);
+  await install(page);
+  await ends(text);
+}
+
+/** The kubeconfig as it is now: renewals replace it. */
+async function kubeconfig(): Promise<string> {
+  const file = test.info().outputPath('kubeconfig');
+  await writeFile(file, await lab.ssh('node1', 'cat /etc/kubernetes/admin.conf'));
+  return file;
+}
+
+/** What etcd on that host answers, asked without the product's scripts. */
+async function askEtcd(host: string, path: string) {
+  const ask = `cd /etc/kubernetes/pki/etcd; curl -sf -m 20 --cacert ca.crt --cert peer.crt --key peer.key -d {} https://127.0.0.1:2379/v3/${path}`;
+  return JSON.parse(await lab.ssh(host, ask));
+}
+
+async function voters(): Promise<string[]> {
+  const listed: { name: string; isLearner?: boolean }[] = (await askEtcd('node4', 'cluster/member/list')).members;
+  return listed.flatMap(({ name, isLearner }) => (isLearner ? [] : [name])).sort();
+}
+
+async function installedAnew(names: string[]): Promise<void> {
+  for (const name of names) {
+    await lab.run('up', name);
+    facts = await lab.facts(6);
+    await acceptAnew(page, facts, name);
+  }
+}
+
+test('the roles are given in the editor, and the install ends with three nodes and three members beside them', async () => {
+  await planForLab(page, facts);
+  plan = planAddress(page);
+  await openStep(page, 'Hosts');
+  for (const role of ['control plane', 'worker', 'gateway', 'build', 'etcd'])
+    for (const name of [...planes, ...members]) {
+      const button = page
+        .getByRole('group', { name: `Roles of ${name}` })
+        .getByRole('button', { name: role, exact: true });
+      const wanted = String(members.includes(name) === (role === 'etcd'));
+      if ((await button.getAttribute('aria-pressed')) !== wanted) await button.click();
+      await expect(button).toHaveAttribute('aria-pressed', wanted);
+    }
+  await saved(page);
+  await expect(page.getByText(/blocking finding/)).toHaveCount(0);
+  await installed('Kubernetes runs on 3 nodes');
+  expect(await lab.nodes()).toEqual(ready(planes));
+  expect(await voters()).toEqual(members);
+  for (const name of planes) expect(await lab.ssh(name, 'pgrep -cx etcd || true')).toBe('0\n');
+});
+
+test('the cluster’s page finds nothing wrong, and a second install changes nothing', async () => {
+  await page.goto(`${plan}/cluster`);
+  for (const id of ['kubernetes-api', 'etcd-quorum'])
+    await expect(page.locator(`[data-capability="${id}"]`), id).toContainText('Up');
+  await picturesOf(page, 'lab-etcd-hosts', () => expect(page.locator('[data-node="node3"]')).toContainText('%'));
+  await installed('Nothing had to be changed');
+});
+
+test('a host of etcd that is lost with its disk is replaced while the API goes on', async () => {
+  await reviewRemoval(page, plan, 'node3');
+  await whileWriting(page, await kubeconfig(), 'a host of etcd is replaced', async () => {
+    await lab.run('down', 'node5');
+    await installedAnew(['node5']);
+    await installed('Kubernetes runs on 3 nodes');
+  });
+  expect(await voters()).toEqual(members);
+});
+
+test('all certificates have expired, and the renewal brings etcd and the API back', async () => {
+  await expireCertificates([...planes, ...members]);
+  expect(await lab.apiReady(facts)).toBe(false);
+  await page.goto(`${plan}/cluster`);
+  await expect(page.getByText(/^etcd of node4: .*\(expired\)/)).toBeVisible();
+  await open('Renew certificates…');
+  await expect(page.getByText(/^Found not Ready: node1, node2, and node3\./)).toBeVisible();
+  await page.getByRole('button', { name: 'Renew on 6 hosts' }).click();
+  await ends('The certificates are renewed');
+  await expect.poll(lab.nodes).toEqual(ready(planes));
+  expect(await voters()).toEqual(members);
+});
+
+test('a snapshot is tried on a host of etcd, and the whole cluster goes back to it', async () => {
+  await lab.kubectl('node1', 'create configmap before');
+  await backUpEtcd(page, plan);
+  await open('Try a restore…');
+  await page.getByRole('button', { name: 'Try it now' }).click();
+  await ends('The snapshot can be restored');
+  await lab.kubectl('node1', 'delete configmap before');
+  await startRestore(page, plan, 'lab');
+  await ends('The cluster is as the snapshot had it');
+  expect(await lab.kubectl('node1', 'get configmap before -o name')).toBe('configmap/before\n');
+  expect(await voters()).toEqual(members);
+});
+
+test('two of three hosts of etcd are lost for good: the last goes on from the snapshot, and new ones join it', async () => {
+  const lost = members.slice(1);
+  for (const name of lost) await lab.run('down', name);
+  await open('Restore…');
+  await page.getByRole('combobox', { name: 'Hosts of etcd' }).click();
+  await page.getByRole('option', { name: 'node4', exact: true }).click();
+  await page.getByRole('button', { name: 'Show what will run' }).click();
+  await expect(page.getByText(/^The lost hosts of etcd must never start/)).toBeVisible();
+  await startTyped(page, 'Restore etcd…', 'lab', 'Restore lab');
+  await ends('The cluster is as the snapshot had it');
+  expect(await voters()).toEqual(['node4']);
+  await installedAnew(lost);
+  await installed('Kubernetes runs on 3 nodes');
+  expect(await voters()).toEqual(members);
+});
+
+test('a control plane leaves, and etcd keeps its members', async () => {
+  await reviewRemoval(page, plan, 'node3');
+  await whileWriting(page, await kubeconfig(), 'a control plane leaves', async () => {
+    await startRemoval(page, 'lab', 'node3');
+    await ends('node3 has left the cluster');
+  });
+  expect(await lab.nodes()).toEqual(ready(['node1', 'node2']));
+  expect(await voters()).toEqual(members);
+});
+
+test('Kubernetes and etcd get their next minor versions, and an install leaves them alone', async () => {
+  const next = await nextBundle(facts);
+  test.skip(next === null, 'there is no second version of Kubernetes: see CONTRIBUTING.md');
+  await page.goto(plan);
+  await artifacts(page, { ...facts, bundle: next ?? '' });
+  await open('Upgrade Kubernetes…');
+  await expect(page.getByText(/^etcd 3\.6\.8 gets a newer patch/)).toBeVisible();
+  await whileWriting(page, await kubeconfig(), 'the next minor version', async () => {
+    await startTyped(page, 'Upgrade Kubernetes…', 'lab', 'Upgrade lab');
+    await ends(`The cluster runs Kubernetes ${nextVersion}`);
+  });
+  for (const name of members) {
+    expect((await askEtcd(name, 'maintenance/status')).version).toMatch(/^3\.7\./);
+    expect(await lab.ssh(name, 'kubelet --version')).toContain(nextVersion);
+  }
+  await installed(/^Nothing had to be changed|^Kubernetes runs on/);
+  expect(await voters()).toEqual(members);
+});

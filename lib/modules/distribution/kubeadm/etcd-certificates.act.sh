@@ -1,0 +1,25 @@
+#!/bin/bash
+# New certificates from the authority of an etcd on hosts of its own, which kubeadm doesn't renew. etcd and the API server read the files for each new
+# connection, so nothing starts again.
+: "${names?as the phases of kubeadm call them, with blanks between}"
+. lib/modules/distribution/kubeadm/kubeadm.sh
+. lib/modules/distribution/kubeadm/etcd-authority.sh
+
+folder=/run/slipway/renew-etcd pki=/etc/kubernetes/pki
+rm -rf $folder/pki
+etcd_authority $folder/pki/etcd $folder/authority
+for name in $names; do kubeadm init phase certs "$name" --config $folder/kubeadm.yaml 2>&1 | uncoloured; done
+rm $folder/pki/etcd/ca.*
+made=$(find $folder/pki -name '*.crt' -printf '%P\n')
+for file in $made; do
+  openssl verify -CAfile $pki/etcd/ca.crt "$folder/pki/$file" > /dev/null 2>&1 || {
+    echo "The authority in $pki/etcd/ca.crt is not the one that this plan installed, so nothing is changed. Renew from the plan that made this cluster" >&2
+    exit 1
+  }
+done
+for file in $made; do
+  install -m 0600 "$folder/pki/${file%.crt}.key" "$pki/${file%.crt}.key"
+  install -m 0644 "$folder/pki/$file" "$pki/$file"
+done
+rm -rf $folder/pki
+sync -f $pki

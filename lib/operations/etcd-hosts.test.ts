@@ -1,0 +1,155 @@
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { PlanHost } from '@/lib/plan/schema';
+import { runWith } from '@/lib/runbook/kubernetes/testing-host';
+import type { Runbook } from '@/lib/runbook/runbook';
+import { goldenInput, goldenRunbook } from '@/lib/runbook/testing';
+import { compileRemoval } from './remove-host/compile';
+import { refusedByPlan } from './remove-host/judge';
+import { compileRenewal } from './renew-certificates/compile';
+import { compileRestore } from './restore-etcd/compile';
+
+const { plan, facts } = goldenInput('etcd-hosts');
+const planes = ['node-1', 'node-2'];
+const members = ['node-3', 'node-4', 'node-5'];
+const named = (name: string) => plan.hosts.find((host) => host.name === name) as PlanHost;
+const hostsOf = ({ steps }: Runbook, action: string) =>
+  steps.flatMap((step) => (step.action === action ? [step.host] : []));
+const stepOf = ({ steps }: Runbook, id: string) => {
+  const found = steps.find((step) => step.id === id);
+  if (!found) throw new Error(`no step ${id}`);
+  return found;
+};
+const snapshot = { id: 'one', artifact: 'plan/one.sealed', sha256: '0'.repeat(64), bytes: 1 };
+
+let root: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'slipway-etcd-hosts-'));
+});
+afterEach(() => rmSync(root, { recursive: true }));
+const here = (text: string) => text.replaceAll(/(?<![\w/])\/(etc\/kubernetes|var\/lib|run\/slipway)/g, `${root}/$1`);
+const put = (path: string, content: string) => {
+  mkdirSync(join(root, path, '..'), { recursive: true });
+  writeFileSync(join(root, path), content);
+};
+const read = (path: string) => readFileSync(join(root, path), 'utf8');
+
+describe('a renewal', () => {
+  const runbook = compileRenewal(plan, [named('node-1')]);
+
+  test('gives etcd and its clients new certificates before any control plane is waited for', () => {
+    expect(hostsOf(runbook, 'renew-etcd')).toEqual([...members, ...planes]);
+    expect(stepOf(runbook, 'renew-expired/node-1').needs).toHaveLength(5);
+    expect(stepOf(runbook, 'back-up-etcd/node-1').observe).not.toContain('etcd.yaml');
+  });
+
+  /** The act on a control plane whose etcd has the authority of this key. */
+  function renewed(key: string) {
+    put('run/slipway/renew-etcd/authority', 'ab'.repeat(32));
+    put('theirs', key.repeat(32));
+    put('etc/kubernetes/pki/apiserver-etcd-client.crt', 'old');
+    const kubeadm = `cd ${root}/run/slipway/renew-etcd/pki
+openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $4.key -subj /CN=client | openssl x509 -req -CA etcd/ca.crt -CAkey etcd/ca.key -set_serial 1 > $4.crt`;
+    const act = here(stepOf(runbook, 'renew-etcd/node-1').act);
+    const installed = `etcd_authority ${root}/etc/kubernetes/pki/etcd ${root}/theirs\n`;
+    return runWith({ kubeadm }, act.replace(/^folder=/m, `${installed}folder=`));
+  }
+
+  test('puts a certificate in place that the installed authority has signed, and leaves no key behind', () => {
+    expect(renewed('ab').exitCode).toBe(0);
+    expect(read('etc/kubernetes/pki/apiserver-etcd-client.crt')).toContain('BEGIN CERTIFICATE');
+    expect(existsSync(join(root, 'run/slipway/renew-etcd/pki'))).toBe(false);
+  });
+
+  test('changes nothing where another plan made the authority', () => {
+    expect(renewed('cd')).toEqual({ exitCode: 1, said: expect.stringContaining('is not the one that this plan') });
+    expect(read('etc/kubernetes/pki/apiserver-etcd-client.crt')).toBe('old');
+  });
+});
+
+describe('a restore', () => {
+  test('stops every host, gives data to those of etcd, and starts the control planes when all of these vote', () => {
+    const runbook = compileRestore(plan, members.map(named), snapshot);
+    expect(hostsOf(runbook, 'restore-etcd-stop')).toEqual([...members, ...planes]);
+    expect(hostsOf(runbook, 'restore-etcd-data')).toEqual(members);
+    expect(hostsOf(runbook, 'restore-etcd-start')).toEqual(planes);
+    expect(stepOf(runbook, 'restore-etcd-start/node-2').needs).toEqual(
+      members.map((name) => `restore-etcd-vote/${name}`),
+    );
+  });
+
+  test('on the last host of etcd keeps all control planes and their Nodes', () => {
+    const runbook = compileRestore(plan, [named('node-4')], snapshot);
+    expect(runbook.hosts.map(({ name }) => name)).toEqual(['node-4', ...planes]);
+    expect(stepOf(runbook, 'restore-etcd-prepare/node-4').act).toContain("others='10.0.0.13 10.0.0.15'");
+    expect(stepOf(runbook, 'restore-etcd-start/node-1').act).toContain('member=10.0.0.14');
+    expect(stepOf(runbook, 'restore-etcd-proof/node-1').act).toContain("lost=''");
+    expect(runbook.begins).toBeUndefined();
+  });
+});
+
+describe('a removal', () => {
+  test('of a control plane leaves etcd alone, and waits for no Node of its hosts', () => {
+    expect(refusedByPlan(plan, 'node-2')).toBeNull();
+    const runbook = compileRemoval({
+      ...{ plan, facts, host: named('node-2'), runner: named('node-1'), gone: false },
+      ...{ away: [], alone: [], forced: [], volumes: [] },
+    });
+    expect(hostsOf(runbook, 'remove-member')).toEqual([]);
+    expect(stepOf(runbook, 'remove-verify/node-1').verify).toContain("nodes='node-1 node-6'");
+  });
+
+  test('of a host of etcd is refused', () => {
+    expect(refusedByPlan(plan, 'node-3')).toEqual({ code: 'etcd-host', values: { host: 'node-3' } });
+  });
+});
+
+describe('an upgrade', () => {
+  const runbook = goldenRunbook('upgrade-etcd-hosts');
+
+  test('changes one member at a time, all to the newer patch first, and the control planes after them', () => {
+    const changes = runbook.steps.filter(({ phase, action }) => phase === 'upgrade-etcd' && action !== 'renew-etcd');
+    expect(changes.map(({ id }) => id)).toEqual([
+      ...members.map((name) => `upgrade-etcd/${name}`),
+      ...members.flatMap((name) =>
+        ['container-runtime', 'kubelet', 'upgrade-etcd-host'].map((action) => `${action}/${name}`),
+      ),
+    ]);
+    expect(changes.map(({ needs }) => needs)).toEqual([
+      ['back-up-etcd/node-1'],
+      ...changes.slice(0, -1).map(({ id }) => [id]),
+    ]);
+    expect(stepOf(runbook, 'upgrade-control-plane/node-1').needs).toContain('upgrade-etcd-host/node-5');
+    expect(hostsOf(runbook, 'renew-etcd')).toEqual([...members, ...planes]);
+  });
+
+  /** The newer patch on a host where only an etcd of these versions starts. */
+  function patched(starts: string) {
+    const manifest = 'etc/kubernetes/manifests/etcd.yaml';
+    put(manifest, '    image: registry.example:5000/etcd:3.6.8-0\n');
+    const version = `version=$(grep -oE 'etcd:(${starts})' ${root}/${manifest} | cut -d: -f2)`;
+    const programs = {
+      ss: `${version}; [ -z "$version" ] || echo "\\"etcd\\",pid=\${version//./}"`,
+      curl: `${version}; echo '{"leader":"5","version":"'$version'","members":[{"ID":"1","name":"a","peerURLs":["u"]}]}'`,
+      sleep: 'true',
+    };
+    const act = here(stepOf(runbook, 'upgrade-etcd/node-3').act).replaceAll('wait_for 300', 'wait_for 0');
+    return { ...runWith({ ...programs, kubectl: 'true' }, act), manifest: read(manifest) };
+  }
+
+  test('changes only the tag of the image for the newer patch', () => {
+    expect(patched('3.6.8|3.6.17')).toMatchObject({
+      exitCode: 0,
+      manifest: '    image: registry.example:5000/etcd:3.6.17-0\n',
+    });
+  });
+
+  test('goes back to the etcd of before when the new one does not come up', () => {
+    expect(patched('3.6.8')).toEqual({
+      ...{ exitCode: 1, said: expect.stringContaining('etcd:3.6.8-0 starts again') },
+      manifest: '    image: registry.example:5000/etcd:3.6.8-0\n',
+    });
+  });
+});

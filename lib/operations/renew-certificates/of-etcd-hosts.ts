@@ -1,0 +1,38 @@
+import { authority } from '@/lib/modules/distribution/kubeadm/etcd-hosts';
+import { etcdConfig } from '@/lib/modules/distribution/kubeadm/kubeadm-config';
+import { etcdHostsOf } from '@/lib/plan/etcd-layout';
+import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { etcdFunctions } from '@/lib/runbook/health';
+import type { Step } from '@/lib/runbook/runbook';
+import { step, waitFor } from '@/lib/runbook/step';
+import { scriptFile } from '@/lib/text/script-file';
+
+const folder = '/run/slipway/renew-etcd';
+const placeOf = (host: PlanHost) => ({ name: host.name, address: internalAddressOf(host) });
+
+/** New certificates for an etcd on hosts of its own, and for the control planes that use it. All at once: expired ones leave no member to wait for. */
+export function renewEtcdHosts(plan: Plan, phase: string, needs: string[]): Step[] {
+  const members = etcdHostsOf(plan);
+  if (members.length === 0) return [];
+  const etcdHosts = members.map(placeOf);
+  return [...members, ...hostsWithRole(plan, 'control-plane')].map((host) => {
+    const member = members.includes(host);
+    const own = placeOf(host);
+    const asked = member ? [own] : etcdHosts;
+    const served = `${scriptFile('lib/operations/renew-certificates/in-use.sh')}\nin_use ${own.address}\n`;
+    return step({
+      ...{ action: 'renew-etcd', host: host.name, phase, needs },
+      files: [etcdConfig({ plan, etcdHosts }, own, folder, `${folder}/pki`), authority(folder)],
+      observe: 'exit 1',
+      act: scriptFile('lib/modules/distribution/kubeadm/etcd-certificates.act.sh', {
+        names: member ? 'etcd-server etcd-peer etcd-healthcheck-client' : 'apiserver-etcd-client',
+      }),
+      verify: `${etcdFunctions}
+${waitFor}
+${asked.map(({ address }) => `wait_for 120 etcd etcd_votes ${address}`).join('\n')}
+${member ? served : ''}echo 'etcd answers to the new certificate'`,
+      deadlineSeconds: { act: 120, verify: 130 * asked.length },
+      estimateSeconds: 3,
+    });
+  });
+}

@@ -1,0 +1,63 @@
+import { etcdConfig } from '@/lib/modules/distribution/kubeadm/kubeadm-config';
+import { kubelet } from '@/lib/modules/distribution/kubeadm/kubelet';
+import type { EtcdStep } from '@/lib/plan/etcd-step';
+import type { Context, Target } from '@/lib/runbook/context';
+import { containerRuntime } from '@/lib/runbook/kubernetes/container-runtime';
+import type { Step } from '@/lib/runbook/runbook';
+import { scriptHead, stampPath, step, waitFor } from '@/lib/runbook/step';
+import { scriptFile } from '@/lib/text/script-file';
+
+const phase = 'upgrade-etcd';
+const etcdVersion = () => scriptFile('lib/operations/upgrade-kubernetes/etcd-version.sh');
+
+const othersOf = ({ etcdHosts }: Context, host: Target) => ({
+  planes: '',
+  voters: etcdHosts.flatMap(({ address }) => (address === host.address ? [] : [address])).join(' '),
+});
+
+/** What replaces the static pod of a member. @param tag '' for what kubeadm chooses */
+function replacing(action: string, context: Context, host: Target, tag: string) {
+  const config = etcdConfig(context, host, `/run/slipway/${action}`);
+  const parameters = { ...othersOf(context, host), own: host.address, tag, config: config.path };
+  return {
+    ...{ action, host: host.name, phase, needs: [], files: [config] },
+    act: scriptFile('lib/operations/upgrade-kubernetes/etcd-host.sh', parameters),
+    deadlineSeconds: { act: 900 },
+    estimateSeconds: 25,
+  };
+}
+
+/** The patch from which the next minor version of etcd takes over, on a host of its own. */
+export function newerPatch(context: Context, host: Target, { oldest, tag }: EtcdStep): Step {
+  return step({
+    ...replacing('upgrade-etcd', context, host, tag),
+    observe: `${etcdVersion()}\netcd_runs ${host.address} ${oldest} > /dev/null || exit 1`,
+    verify: `${etcdVersion()}\netcd_runs ${host.address} ${oldest} >&2\netcd_votes ${host.address}`,
+  });
+}
+
+/** Container runtime, kubelet and etcd of such a host, as an install of the new version would make them. Its kubelet talks to no API server, so it may come first. */
+export function etcdHostUpgrade(context: Context, host: Target, runtime: boolean): Step[] {
+  const { version } = context.plan.kubernetes;
+  const gate = `${scriptFile('lib/operations/upgrade-kubernetes/gate.sh', othersOf(context, host))}
+${waitFor}
+wait_for 300 'the other members of etcd' gate\n`;
+  const gated = (made: Step): Step => ({
+    ...{ ...made, phase },
+    act: scriptHead + gate + made.act.slice(scriptHead.length),
+    deadlineSeconds: { ...made.deadlineSeconds, act: 1200 },
+  });
+  const stamp = stampPath('upgrade-etcd-host');
+  const member = replacing('upgrade-etcd-host', context, host, '');
+  return [
+    ...(runtime ? [gated(containerRuntime(context, host))] : []),
+    gated(kubelet(context, host)),
+    step({
+      ...member,
+      observe: `${etcdVersion()}
+[ "$(cat ${stamp} 2> /dev/null)" = ${version} ] && etcd_votes ${host.address} > /dev/null || exit 1`,
+      act: `${member.act}\necho ${version} > ${stamp}`,
+      verify: `${etcdVersion()}\netcd_votes ${host.address}`,
+    }),
+  ];
+}
