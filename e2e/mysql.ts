@@ -21,11 +21,15 @@ export async function clusterWithMysql(page: Page, ownerLink: string, facts: Lab
   await saved(page);
   await review(page);
   await install(page);
-  // The lab's images have names of its own; the plan asks for the makers'.
+  await nameMysqlImages(facts.hosts);
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 25 * 60_000);
+}
+
+/** While an install runs. The lab's images have names of its own; the plan asks for the makers'. */
+export async function nameMysqlImages(hosts: LabFacts['hosts']): Promise<void> {
   const tag = (image: string) =>
     `until ctr -n k8s.io images tag --force docker.io/lab/${image} docker.io/library/${image}; do sleep 2; done 2> /dev/null`;
-  await Promise.all(facts.hosts.map(({ name }) => lab.ssh(name, `${tag('mysql:8.4')}; ${tag('haproxy:3.2')}`)));
-  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 25 * 60_000);
+  await Promise.all(hosts.map(({ name }) => lab.ssh(name, `${tag('mysql:8.4')}; ${tag('haproxy:3.2')}`)));
 }
 
 /** What a member tells the proxies: whether it is `online` in the group, or with '' whether it writes. */

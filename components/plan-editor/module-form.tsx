@@ -11,6 +11,7 @@ import { setRole } from '@/lib/plan/edits/set-role';
 import { CredentialSelect } from './credential-select';
 import { useEditor, usePlan } from './editor-context';
 import { TwoFields } from './editor-layout';
+import { OptionList } from './option-list';
 import { DeclaredField, PlanField, PlanNumber } from './plan-field';
 
 type Values = Record<string, unknown>;
@@ -111,6 +112,20 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
             />
           )}
         </Field>
+      );
+    case 'options':
+      return (
+        <OptionList<string>
+          label={label}
+          value={String(chosen[key])}
+          disabled={readOnly}
+          onChange={(value) => set(value, false)}
+          choices={field.of.map((value) => ({
+            value,
+            name: t(`${texts}.options.${key}.${value}.name`),
+            text: t(`${texts}.options.${key}.${value}.text`),
+          }))}
+        />
       );
     case 'number':
       return (

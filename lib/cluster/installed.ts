@@ -1,6 +1,7 @@
 import { kindsLeaving } from '@/lib/operations/registry';
 import { migratePlan } from '@/lib/plan/migrate-plan';
 import type { Plan } from '@/lib/plan/schema';
+import { withPrimary } from '@/lib/plan/with-primary';
 import { type Versions, withVersions } from '@/lib/plan/with-versions';
 import { withoutHost } from '@/lib/plan/without-host';
 import { kubeconfigKey } from '@/lib/runs/kubeconfig-key';
@@ -16,7 +17,7 @@ export type Installed = {
   number: number;
   /** `succeeded` when the install is finished; any other state means that the cluster is there and steps are left. */
   state: RunState;
-  /** As it was when it was installed; without its Rainbond and without hosts when later runs took those away, and with the Kubernetes and the Rainbond of the last upgrades. */
+  /** As it was when it was installed; without its Rainbond and without hosts when later runs took those away, and with the Kubernetes and the Rainbond of the last upgrades, and MySQL's primary of the last switch. */
   plan: Plan;
   /** Hosts that later runs took out of the cluster. */
   removed: string[];
@@ -42,6 +43,7 @@ type Row = {
   uninstalledBy: number | null;
   removed: string[];
   upgradedTo: Versions;
+  mysqlPrimary: string | null;
   document: unknown;
 };
 
@@ -62,15 +64,15 @@ const afterItsSteps = `later.finished_at >= coalesce(
  * @throws PlanDocumentError when a newer Slipway wrote the revision
  */
 export async function installedOf(planId: string): Promise<Installed | null> {
-  const newest = (part: keyof Versions) =>
-    `'${part}', (array_agg(later.runbook -> '${part}' ORDER BY later.number DESC) FILTER (WHERE later.runbook ? '${part}'))[1]`;
+  const newest = (part: keyof Versions | 'mysqlPrimary') =>
+    `(array_agg(later.runbook -> '${part}' ORDER BY later.number DESC) FILTER (WHERE later.runbook ? '${part}'))[1]`;
   const epoch = (column: string) => `(extract(epoch FROM ${column}) * 1000)::float8`;
   const { rows } = await pool().query<Row>(
     `SELECT run.id, run.number, run.state, greatest(run.plan_revision, since.revision, upgraded.revision) AS revision, ${epoch('coalesce(run.started_at, run.created_at)')} AS "startedAt",
        ${epoch('run.finished_at')} AS "finishedAt", revision.document,
        (SELECT max(later.number) FROM run later WHERE later.plan_id = run.plan_id AND later.number > run.number
           AND later.kind = ANY($4) AND later.state = 'succeeded' AND ${afterItsSteps}) AS "uninstalledBy",
-       since.removed, upgraded.versions AS "upgradedTo"
+       since.removed, upgraded.versions AS "upgradedTo", upgraded."mysqlPrimary"
      FROM run JOIN plan_revision revision ON revision.plan_id = run.plan_id AND revision.number = run.plan_revision
        CROSS JOIN LATERAL (
          SELECT max(later.plan_revision) AS revision, coalesce(array_agg(host ORDER BY later.number), '{}') AS removed
@@ -78,19 +80,21 @@ export async function installedOf(planId: string): Promise<Installed | null> {
          WHERE later.plan_id = run.plan_id AND later.number > run.number AND later.kind = ANY($5)
            AND later.state = 'succeeded' AND ${afterItsSteps}) since
        CROSS JOIN LATERAL (
-         SELECT max(later.plan_revision) AS revision, jsonb_build_object(${newest('kubernetes')}, ${newest('rainbond')}) AS versions
+         SELECT max(later.plan_revision) AS revision, ${newest('mysqlPrimary')} AS "mysqlPrimary",
+           jsonb_build_object('kubernetes', ${newest('kubernetes')}, 'rainbond', ${newest('rainbond')}) AS versions
          FROM run later WHERE later.plan_id = run.plan_id AND later.number > run.number AND later.kind = ANY($6)
            AND later.state = 'succeeded' AND ${afterItsSteps}) upgraded
      WHERE run.plan_id = $1 AND ${madeOne} ORDER BY run.number DESC LIMIT 1`,
     [
       ...[planId, clusterProvedBy, kindsLeaving('cluster'), kindsLeaving('no-rainbond'), kindsLeaving('fewer-hosts')],
-      kindsLeaving('newer-versions'),
+      [...kindsLeaving('newer-versions'), ...kindsLeaving('other-primary')],
     ],
   );
   const row = rows[0];
   if (!row) return null;
-  const { id: runId, document, ...rest } = row;
-  const plan = withVersions(rest.removed.reduce(withoutHost, migratePlan(document)), rest.upgradedTo);
+  const { id: runId, document, mysqlPrimary, ...rest } = row;
+  const left = rest.removed.reduce(withoutHost, migratePlan(document));
+  const plan = withPrimary(withVersions(left, rest.upgradedTo), mysqlPrimary);
   return { planId, runId, ...rest, plan: rest.uninstalledBy === null ? plan : { ...plan, rainbond: { kind: 'none' } } };
 }
 

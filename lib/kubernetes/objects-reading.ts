@@ -32,7 +32,7 @@ export type ObjectsReading = {
   classes: { name: string; provisioner: string }[];
   /** Pods that have a claim: `ready` of them can use it. */
   withClaims: { ready: number; of: number };
-  /** Members of the group of MySQL that Slipway set up. */
+  /** Servers of the MySQL that Slipway set up. */
   mysql: { ready: number; of: number };
   /** Longhorn's managers, one on each host with volumes. */
   longhorn: { ready: number; of: number };

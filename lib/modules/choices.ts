@@ -10,7 +10,7 @@ export const choices = {
   storage: ['none', 'longhorn', 'nfs-server', 'storage-class', 'external-nfs', 'built-in'],
   etcd: ['kubernetes', 'external'],
   registry: ['built-in', 'external'],
-  database: ['built-in', 'external', 'mysql-group'],
+  database: ['built-in', 'external', 'mysql-group', 'mysql-pair'],
   rainbond: ['none', '6.x', '5.17'],
 } as const;
 
@@ -36,6 +36,6 @@ export const storedOnly: Record<keyof typeof choices, Partial<Record<string, str
   storage: { ceph: 'ceph' },
   etcd: { 'built-in': 'rainbondEtcd' },
   registry: {},
-  database: { 'mysql-pair': 'mysqlPair' },
+  database: {},
   rainbond: {},
 };

@@ -243,6 +243,8 @@ export type FormField<C = unknown> =
   | (Named<C> & { as: 'number'; min: number; max: number; unit?: string })
   /** One of a few words that speak for themselves. */
   | (Named<C> & { as: 'segments'; of: readonly string[] })
+  /** One of a few that need a sentence each: `options.<name>.<value>` has its `name` and its `text`. */
+  | (Named<C> & { as: 'options'; of: readonly string[] })
   | (Named<C> & { as: 'check' })
   /** A stored credential, and what the plan's owner says of the service. */
   | { as: 'credential'; when?(chosen: C): boolean }

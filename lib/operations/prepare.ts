@@ -12,6 +12,7 @@ import { prepareRemoval } from './remove-host/prepare';
 import { prepareRenewal } from './renew-certificates/prepare';
 import { prepareRestore } from './restore-etcd/prepare';
 import { prepareMysqlRestore } from './restore-mysql/prepare';
+import { prepareSwitch } from './switch-mysql/prepare';
 import { prepareTrial } from './try-etcd-restore/prepare';
 import { prepareUninstall } from './uninstall-rainbond/prepare';
 import { prepareUpgrade } from './upgrade-kubernetes/prepare';
@@ -30,6 +31,7 @@ const prepares: Record<OperationName, Prepare<never>> = {
   'defragment-etcd': prepareDefragmentation,
   'back-up-mysql': prepareMysqlBackup,
   'restore-mysql': prepareMysqlRestore,
+  'switch-mysql': prepareSwitch,
   'add-hosts': prepareJoin,
   'remove-host': prepareRemoval,
   'upgrade-kubernetes': prepareUpgrade,

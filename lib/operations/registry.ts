@@ -10,6 +10,7 @@ import { removeHost } from './remove-host/operation';
 import { renewCertificates } from './renew-certificates/operation';
 import { restoreEtcd } from './restore-etcd/operation';
 import { restoreMysql } from './restore-mysql/operation';
+import { switchMysql } from './switch-mysql/operation';
 import { tryEtcdRestore } from './try-etcd-restore/operation';
 import { uninstallRainbond } from './uninstall-rainbond/operation';
 import { upgradeKubernetes } from './upgrade-kubernetes/operation';
@@ -27,6 +28,7 @@ const all = {
   'defragment-etcd': defragmentEtcd,
   'back-up-mysql': backUpMysql,
   'restore-mysql': restoreMysql,
+  'switch-mysql': switchMysql,
   'add-hosts': addHosts,
   'remove-host': removeHost,
   'upgrade-kubernetes': upgradeKubernetes,

@@ -1,3 +1,5 @@
+import { rolePort } from '@/lib/modules/database/in-cluster';
+import { pairPort } from '@/lib/modules/database/mysql-pair/traits';
 import { chosenTraits } from '@/lib/modules/of-plan';
 import type { Plan, PlanHost } from './schema';
 
@@ -28,7 +30,7 @@ export function portsOf(plan: Plan, { roles }: PlanHost): HostPort[] {
   if (roles.includes('gateway') && plan.rainbond.kind !== 'none') add('gateway', 80, 443, 6060, 7070, 8443);
   if (roles.includes('nfs-primary') || roles.includes('nfs-secondary')) add('nfs', 2049);
   // And where proxies ask who writes.
-  if (roles.includes('mysql') && plan.database.kind === 'mysql-group') add('mysql', plan.database.port, 3380);
-  if (roles.includes('mysql-primary') || roles.includes('mysql-replica')) add('mysql', 3306);
+  if (roles.includes('mysql') && plan.database.kind === 'mysql-group') add('mysql', plan.database.port, rolePort);
+  if (roles.includes('mysql-primary') || roles.includes('mysql-replica')) add('mysql', pairPort, rolePort);
   return ports;
 }

@@ -12,7 +12,7 @@ export function runnerOf(plan: Plan): PlanHost | undefined {
 
 /**
  * Hosts that Slipway has to sign in to. All of them, when it makes the cluster. Of one that exists: where helm runs, gateways that get a
- * virtual address, and hosts of services that it brings (NFS, MySQL), which are no nodes.
+ * virtual address, and hosts of services that it brings and works on itself (NFS, a pair of MySQL).
  */
 export function hostsBySsh(plan: Plan): PlanHost[] {
   if (!onExistingCluster(plan)) return plan.hosts;

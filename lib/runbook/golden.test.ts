@@ -22,6 +22,7 @@ const like: Partial<Record<string, string>> = {
   'image-layout': 'external-nfs',
   'mirrors-china': 'mirrors-company',
   'mirrors-company': 'one-host-alma',
+  'mysql-pair': 'rainbond-three-hosts',
   'nfs-server': 'external-nfs',
   overrides: 'three-hosts-debian',
   'own-repositories': 'external-nfs',

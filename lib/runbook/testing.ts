@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { compileJoin } from '@/lib/operations/add-hosts/compile';
 import { compileRemoval } from '@/lib/operations/remove-host/compile';
 import { compileMysqlRestore } from '@/lib/operations/restore-mysql/compile';
+import { compileSwitch } from '@/lib/operations/switch-mysql/compile';
 import { compileUpgrade } from '@/lib/operations/upgrade-kubernetes/compile';
 import { compileRainbondUpgrade } from '@/lib/operations/upgrade-rainbond/compile';
 import { artifactSource } from '@/lib/plan/artifact-source';
@@ -60,6 +61,11 @@ export function goldenRunbook(name: string): Runbook {
     return compileUpgrade({ ...known, runtime: name !== 'upgrade-existing', atOnce: 2, accepted });
   }
   if (name === 'upgrade-rainbond') return compileRainbondUpgrade(plan, facts, goldenBundle());
+  if (name === 'switch-mysql') {
+    const [primary, replica] = plan.hosts;
+    if (!primary || !replica) throw new Error('the case needs two hosts');
+    return compileSwitch(plan, replica, primary);
+  }
   if (name === 'restore-mysql') {
     const runner = { host: plan.hosts[0]?.name ?? '', kubeconfig: 'admin.conf' as const, zstd: false };
     const snapshot = { id: 'the-backup', artifact: 'the-plan/the-backup.sealed', sha256: '0'.repeat(64), bytes: 1 };

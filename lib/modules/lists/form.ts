@@ -1,6 +1,7 @@
 // Written by lib/modules/lists.test.ts.
 import databaseExternal from '../database/external/form';
 import databaseMysqlGroup from '../database/mysql-group/form';
+import databaseMysqlPair from '../database/mysql-pair/form';
 import etcdExternal from '../etcd/external/form';
 import rainbond517 from '../rainbond/5.17/form';
 import rainbond6X from '../rainbond/6.x/form';
@@ -20,6 +21,6 @@ export const form = {
   },
   etcd: { external: etcdExternal },
   registry: { external: registryExternal },
-  database: { external: databaseExternal, 'mysql-group': databaseMysqlGroup },
+  database: { external: databaseExternal, 'mysql-group': databaseMysqlGroup, 'mysql-pair': databaseMysqlPair },
   rainbond: { '6.x': rainbond6X, '5.17': rainbond517 },
 };

@@ -2,6 +2,7 @@
 import databaseBuiltIn from '../database/built-in/status';
 import databaseExternal from '../database/external/status';
 import databaseMysqlGroup from '../database/mysql-group/status';
+import databaseMysqlPair from '../database/mysql-pair/status';
 import registryBuiltIn from '../registry/built-in/status';
 import registryExternal from '../registry/external/status';
 import storageLonghorn from '../storage/longhorn/status';
@@ -11,6 +12,11 @@ export const status = {
   storage: { longhorn: storageLonghorn },
   etcd: {},
   registry: { 'built-in': registryBuiltIn, external: registryExternal },
-  database: { 'built-in': databaseBuiltIn, external: databaseExternal, 'mysql-group': databaseMysqlGroup },
+  database: {
+    'built-in': databaseBuiltIn,
+    external: databaseExternal,
+    'mysql-group': databaseMysqlGroup,
+    'mysql-pair': databaseMysqlPair,
+  },
   rainbond: {},
 };

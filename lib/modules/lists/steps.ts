@@ -1,5 +1,6 @@
 // Written by lib/modules/lists.test.ts.
 import databaseMysqlGroup from '../database/mysql-group/steps';
+import databaseMysqlPair from '../database/mysql-pair/steps';
 import distributionKubeadm from '../distribution/kubeadm/steps';
 import entryKeepalived from '../entry/keepalived/steps';
 import networkFlannel from '../network/flannel/steps';
@@ -16,6 +17,6 @@ export const steps = {
   storage: { longhorn: storageLonghorn, 'nfs-server': storageNfsServer, 'external-nfs': storageExternalNfs },
   etcd: {},
   registry: {},
-  database: { 'mysql-group': databaseMysqlGroup },
+  database: { 'mysql-group': databaseMysqlGroup, 'mysql-pair': databaseMysqlPair },
   rainbond: { '6.x': rainbond6X, '5.17': rainbond517 },
 };

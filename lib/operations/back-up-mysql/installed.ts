@@ -1,4 +1,5 @@
 import { installedOf } from '@/lib/cluster/installed';
+import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import { onExistingCluster } from '@/lib/modules/of-plan';
 import { runnerOf } from '@/lib/plan/ssh-hosts';
 import { getPlan } from '@/lib/store/plans';
@@ -8,16 +9,16 @@ import { chosenControlPlane } from '../reached-host';
 import type { MysqlTarget } from './compile';
 
 /**
- * The cluster that has the group, as it was installed; else what an operation says that needs one: `refused.no-cluster`, `refused.no-group`.
+ * The cluster whose MySQL Slipway runs, as it was installed; else what an operation says that needs one: `refused.no-cluster`, `refused.no-group`.
  *
  * @param asked name of the control plane that asks it; '' chooses one that can be signed in to
  */
-export async function installedWithGroup(
+export async function installedWithMysql(
   planId: string,
   asked: string,
 ): Promise<(MysqlTarget & { revision: number; refusal: null }) | { refusal: Omit<Prepared, 'form'> }> {
   const installed = await installedOf(planId);
-  if (installed?.plan.database.kind !== 'mysql-group') {
+  if (!installed || !hasOwnMysql(installed.plan)) {
     const { document: plan, revision } = await getPlan(planId);
     return { refusal: { plan, revision, ...refusal(installed ? 'no-group' : 'no-cluster') } };
   }

@@ -1,3 +1,4 @@
+import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import type { Operation } from '../operation';
 import { snapshotForm } from '../snapshots/form';
 
@@ -8,6 +9,6 @@ export const backUpMysql = {
   form: snapshotForm,
   chosenBefore: true,
   back: 'cluster',
-  offered: ({ plan }) => plan.database.kind === 'mysql-group',
+  offered: ({ plan }) => hasOwnMysql(plan),
   outcome: ({ planId }) => ({ next: `/plans/${planId}/cluster` }),
 } satisfies Operation;

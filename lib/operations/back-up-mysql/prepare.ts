@@ -1,14 +1,14 @@
 import type { z } from 'zod';
 import type { Prepared } from '../prepared';
 import { compileMysqlBackup } from './compile';
-import { installedWithGroup } from './installed';
+import { installedWithMysql } from './installed';
 import type { backUpMysql } from './operation';
 
 type Form = z.output<typeof backUpMysql.form>;
 
 /** From the plan as it was installed. */
 export async function prepareMysqlBackup(planId: string, asked: Form): Promise<Prepared> {
-  const found = await installedWithGroup(planId, asked.host);
+  const found = await installedWithMysql(planId, asked.host);
   if (found.refusal) return { ...found.refusal, form: asked };
   const { plan, revision, runner } = found;
   const form = { ...asked, host: runner.host };
@@ -18,7 +18,10 @@ export async function prepareMysqlBackup(planId: string, asked: Form): Promise<P
     sections: async () => [
       {
         title: { text: 'happens' },
-        lines: ['take', 'bring', 'keep'].map((text) => ({ text, values: form })),
+        lines: ['take', 'bring', 'keep'].map((text) => ({
+          text,
+          values: { ...form, pair: String(plan.database.kind === 'mysql-pair') },
+        })),
         inOrder: true,
       },
       { title: { text: 'has' }, lines: ['all', 'accounts', 'lacks'].map((text) => ({ text })) },

@@ -1,13 +1,21 @@
 #!/bin/bash
 # Every member has the same rows in every table.
-: "${members?how many the group has}"
+: "${members?how many servers there are: two are a pair}"
 : "${sums?what runs beside each}"
-. lib/modules/database/mysql-group/group.sh
+. lib/modules/database/mysql.sh
 
+# POD: it has what was loaded, or is in a group, where it waits for that by itself
+in_step() {
+  if [ "$members" != 2 ]; then
+    [ "$(sql "$1" <<< "SELECT COUNT(*) FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid AND member_state = 'ONLINE'")" = 1 ]
+  else
+    [ "$(sql "$1" <<< "SELECT WAIT_FOR_EXECUTED_GTID_SET('$(sql "$(primary)" <<< "SELECT REPLACE(@@gtid_executed, '\n', '')")', 1800)")" = 0 ]
+  fi
+}
 first='' compared=0
 for pod in $(pods); do
   node=$(kubectl -n slipway-database get pod "$pod" -o 'jsonpath={.spec.nodeName}')
-  [ "$(sql "$pod" <<< "SELECT COUNT(*) FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid AND member_state = 'ONLINE'")" = 1 ] || continue
+  in_step "$pod" || continue
   found=$(kubectl -n slipway-database exec "$pod" -c keeper -- bash -c "$sums") || { echo "MySQL of $node did not answer" >&2; exit 1; }
   if [ $compared = 0 ]; then
     first=$found
@@ -19,6 +27,6 @@ for pod in $(pods); do
   compared=$((compared + 1))
   echo "MySQL of $node: $(grep -c . <<< "$found") tables"
 done
-[ $compared -gt $((members / 2)) ] || { echo "Only $compared of $members members are in the group" >&2; exit 1; }
+[ $compared -ge $(((members + 1) / 2)) ] || { echo "Only $compared of $members members are in the group" >&2; exit 1; }
 [ $compared = "$members" ] || echo "$((members - compared)) of $members members are away: they follow when they are back"
 echo "The rows are the same on $compared members"

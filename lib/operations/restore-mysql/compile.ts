@@ -1,6 +1,6 @@
-import { rainbondWrites } from '@/lib/modules/database/mysql-group/proof';
-import { rainbondAccount } from '@/lib/modules/database/mysql-group/traits';
-import { hostsWithRole } from '@/lib/plan/schema';
+import { rainbondAccount } from '@/lib/modules/database/in-cluster';
+import { rainbondWrites } from '@/lib/modules/database/proof';
+import { serversOf } from '@/lib/modules/of-plan';
 import { dumpEnd } from '@/lib/runbook/kept-data';
 import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import type { Runbook, Step } from '@/lib/runbook/runbook';
@@ -74,7 +74,7 @@ echo 'The backup is whole; nothing is stopped yet'`,
   then('restore-mysql-load', restore, {
     ...loaded,
     act: script('load', { ...toLoad, id: snapshot.id, statements: script('statements') }),
-    verify: script('compare', { members: hostsWithRole(target.plan, 'mysql').length, sums: script('sums') }),
+    verify: script('compare', { members: serversOf(target.plan, 'database').length, sums: script('sums') }),
     deadlineSeconds: { act: 12 * 3600, verify: 3600 },
     estimateSeconds: 30,
   });

@@ -3,7 +3,7 @@
 : "${id?of the backup}"
 : "${statements?what runs beside the member}"
 . lib/operations/restore-mysql/opened.sh
-. lib/modules/database/mysql-group/group.sh
+. lib/modules/database/mysql.sh
 . lib/runbook/wait-for.sh
 
 wait_for 60 'a member that writes' primary

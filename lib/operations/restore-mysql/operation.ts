@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import type { Operation } from '../operation';
 
 /** MySQL goes back to a backup, on all of its members. */
@@ -13,6 +14,6 @@ export const restoreMysql = {
   }),
   danger: 'destroys',
   back: 'cluster',
-  offered: ({ plan }) => plan.database.kind === 'mysql-group',
+  offered: ({ plan }) => hasOwnMysql(plan),
   outcome: ({ planId }) => ({ next: `/plans/${planId}/cluster` }),
 } satisfies Operation;

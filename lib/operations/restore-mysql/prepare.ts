@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { installedWithGroup } from '../back-up-mysql/installed';
+import { installedWithMysql } from '../back-up-mysql/installed';
 import { type Prepared, refusal, type Said, type Section } from '../prepared';
 import { chosenSnapshot, momentOf } from '../snapshots/chosen-snapshot';
 import { fileOfSnapshot } from '../snapshots/snapshot-file';
@@ -14,7 +14,7 @@ const bytesAMinute = 15_000_000;
 
 /** From the plan as it was installed. */
 export async function prepareMysqlRestore(planId: string, asked: Form): Promise<Prepared> {
-  const found = await installedWithGroup(planId, '');
+  const found = await installedWithMysql(planId, '');
   if (found.refusal) return { ...found.refusal, form: asked };
   const { plan, revision, runner } = found;
   const chosen = await chosenSnapshot(planId, 'mysql', asked.snapshot);

@@ -1,3 +1,4 @@
+import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import { releaseImages } from '@/lib/modules/rainbond/6.x/traits';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { bundleVersions } from '@/lib/plan/bundle-versions';
@@ -53,15 +54,14 @@ export function compileRainbondUpgrade(plan: Plan, facts: FactsByHost, bundle: B
     estimateSeconds: 1,
   });
   const look = { ...asked, outputs: [...asked.outputs, ...made.steps.flatMap(({ outputs }) => outputs)] };
-  const backup =
-    plan.database.kind === 'mysql-group'
-      ? [
-          backupStep(
-            { plan, runner },
-            { action: 'back-up-mysql', phase: 'back-up-mysql', observe: 'exit 1', newest: null },
-          ),
-        ]
-      : [];
+  const backup = hasOwnMysql(plan)
+    ? [
+        backupStep(
+          { plan, runner },
+          { action: 'back-up-mysql', phase: 'back-up-mysql', observe: 'exit 1', newest: null },
+        ),
+      ]
+    : [];
   const release = releaseStep(target, images);
   const isImages = ({ action }: Step) => action === 'rainbond-images';
   const brought = whole.steps.filter(isImages).map((each) => ({ ...each, phase: 'images', needs: [look.id] }));

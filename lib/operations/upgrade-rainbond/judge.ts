@@ -1,3 +1,4 @@
+import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { likelyImages } from '@/lib/plan/needed-images';
 import { registryHostOf } from '@/lib/plan/rainbond-images';
@@ -86,7 +87,7 @@ function awaySaid({ plan, rainbond, version }: Upgrading): Said[] {
 /** Everything that the page says before the first click. */
 export function upgradeSections(about: Upgrading): Section[] {
   const { plan, rainbond, found, version, index, runbook } = about;
-  const backsUp = plan.database.kind === 'mysql-group';
+  const backsUp = hasOwnMysql(plan);
   const values = { found, version, repository: rainbond.imageRepository };
   const lines = (part: string, texts: string[]) => texts.map((text) => line(`${part}.${text}`, values));
   const { images, offline } = imagesToPull(about);

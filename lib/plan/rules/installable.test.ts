@@ -87,7 +87,6 @@ test('each kind of storage, etcd, registry, database and Rainbond is named by it
   expect(kinds.flatMap(choices)).toEqual([
     ['ceph', 'storage.kind'],
     ['rainbondEtcd', 'etcd.kind'],
-    ['mysqlPair', 'database.kind'],
   ]);
 });
 

@@ -2,14 +2,7 @@
 # Leads the MySQL beside it back into its group, and says each second whether it is the one that writes. When all hosts were off, the one that
 # has most begins the group anew, and only when all have answered: the one that is missing may have what no other has.
 # HOST_IP: the host's address; MEMBERS: those of all three; MYSQL_PORT
-set -u
-# the first process of a container ends only where it says so
-trap 'exit 0' TERM
-said=/run/role
-account=/run/mysqld/replication.cnf
-(umask 077 && printf '[client]\nuser=replication\npassword=%s\nconnect-timeout=2\n' "${REPLICATION_PASSWORD:0:32}" > $account)
-mine() { timeout "${2:-20}" mysql --no-defaults -S /run/mysqld/mysqld.sock -u root -N -e "$1"; }
-ask() { timeout 5 mysql --defaults-file=$account --ssl-mode=REQUIRED -h "$1" -P "$MYSQL_PORT" -N -e "$2" 2> /dev/null; }
+. lib/modules/database/keeping.sh
 state="SELECT member_state, @@super_read_only = 0 AND member_role = 'PRIMARY' AND
   (SELECT SUM(member_state <> 'UNREACHABLE') * 2 > COUNT(*) FROM performance_schema.replication_group_members)
   FROM performance_schema.replication_group_members WHERE member_id IN (@@server_uuid, '')"

@@ -5,16 +5,7 @@ set -eu
 # members sign in with no longer one
 replication_password=${REPLICATION_PASSWORD:0:32}
 folder=/var/lib/mysql
-if [ ! -d $folder/data ]; then
-  # what a start that was cut off left behind holds nothing yet
-  rm -rf $folder/new
-  mkdir -p $folder/new
-  chown mysql: $folder $folder/new
-  mysqld --no-defaults --initialize-insecure --user=mysql --datadir=$folder/new
-  mv $folder/new $folder/data
-fi
-mkdir -p /run/mysqld
-chown mysql: /run/mysqld
+. lib/modules/database/initialize.sh
 # A line is a statement. The account is made on each member by itself: with it they come to replicate.
 (umask 077 && cat > /run/mysqld/accounts.sql) << SQL
 SET GLOBAL super_read_only = OFF;

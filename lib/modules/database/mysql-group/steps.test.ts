@@ -49,7 +49,7 @@ test.each([
   ['2 2 3', 1],
   ['2 1 3 3', 1],
 ])('generation, observed generation, wanted and updated pods of %s end a roll-out with %i', (said, exitCode) => {
-  const script = `${scriptFile('lib/modules/database/mysql-group/group.sh')}\nrolled_out mysql`;
+  const script = `${scriptFile('lib/modules/database/mysql.sh')}\nrolled_out mysql`;
   expect(runWith({ kubectl: `echo ${said}` }, script)).toMatchObject({ exitCode });
 });
 

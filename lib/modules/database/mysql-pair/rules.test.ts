@@ -21,12 +21,13 @@ describe('plan.db.pair', () => {
     accepted: [
       { title: 'another database' },
       { title: 'a primary and a replica', ...pair([0, 'mysql-primary'], [1, 'mysql-replica']) },
+    ],
+    rejected: [
       {
         title: 'a primary and two replicas',
         ...pair([0, 'mysql-primary'], [1, 'mysql-replica'], [2, 'mysql-replica']),
+        findings: [found('replica', 2, ['node-2', 'node-3'])],
       },
-    ],
-    rejected: [
       {
         title: 'no host',
         ...pair(),

@@ -1,7 +1,7 @@
 import { type Found, rule } from '@/lib/plan/rule';
 import { hostsWithRole, type PlanHost } from '@/lib/plan/schema';
 
-/** A pair is one primary and at least one replica, on different hosts. */
+/** A pair is one primary and one replica, on different hosts. */
 export const planDbPair = rule('plan.db.pair', 'database', ({ plan }) => {
   if (plan.database.kind !== 'mysql-pair') return [];
   const path = 'database.kind';
@@ -16,7 +16,7 @@ export const planDbPair = rule('plan.db.pair', 'database', ({ plan }) => {
       values: { problem, found: hosts.length },
     });
   if (primaries.length !== 1) say('primary', primaries);
-  if (replicas.length === 0) say('replica', []);
+  if (replicas.length !== 1) say('replica', replicas);
   for (const host of primaries.filter(({ roles }) => roles.includes('mysql-replica'))) {
     say('same', [host]);
   }

@@ -1,9 +1,19 @@
+import { addressOfFirst } from '../../addresses';
 import type { Traits } from '../../module';
+import { ownMysqlTraits } from '../in-cluster';
+
+export const pairPort = 3306;
 
 const traits: Traits<'database', 'mysql-pair'> = {
   roles: [
     { role: 'mysql-primary', hosts: 1 },
     { role: 'mysql-replica', hosts: 1 },
   ],
+  ...ownMysqlTraits(() => 2),
+  node: ({ replication }, servers) => ({
+    address: addressOfFirst(servers, `:${pairPort}`),
+    values: { waits: replication === 'asynchronous' ? 'no' : 'yes' },
+    use: { label: 'uses', ports: String(pairPort) },
+  }),
 };
 export default traits;

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tells proxies over HTTP whether the MySQL of this host is the one that writes: 200, or 503; and at /online kubelet whether it is in its group, for
+# Tells proxies over HTTP whether the MySQL of this host is the one that writes: 200, or 503; and at /online kubelet whether it does its part, for
 # which a command in the container would cost far more processor time. The keeper beside it leaves both answers in files.
 # ROLE_PORT: where it listens
 exec perl -MIO::Socket::INET -e '

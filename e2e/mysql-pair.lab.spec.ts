@@ -1,0 +1,213 @@
+import { expect, type Page, test } from '@playwright/test';
+import { type RunningConsole, startConsole } from './console';
+import {
+  acceptAnew,
+  createOwner,
+  install,
+  openStep,
+  pageErrors,
+  planAddress,
+  planForLab,
+  review,
+  saved,
+} from './journey';
+import { type LabFacts, lab } from './lab';
+import { picturesOf } from './looks';
+import { nameMysqlImages, startCommitting, withoutPower } from './mysql';
+import { startTyped } from './operations';
+import { choose } from './rainbond';
+import { endsWell } from './run-log';
+import type { Writer } from './writer';
+
+/** MySQL on node1 and node2, semi-synchronous. A client on node3 commits as Rainbond does, and loses nothing whatever happens to them. */
+test.describe.configure({ mode: 'serial' });
+test.skip(process.env.SLIPWAY_E2E_MYSQL !== '1', 'asked for by name: see CONTRIBUTING.md');
+
+let facts: LabFacts;
+let running: RunningConsole;
+let page: Page;
+let errors: string[];
+let plan = '';
+
+test.beforeAll(async ({ browser }) => {
+  await lab.run('bundle', 'standin', 'mysql');
+  facts = await lab.fresh(3);
+  running = await startConsole();
+  page = await browser.newPage();
+  errors = pageErrors(page);
+});
+test.afterAll(async () => {
+  if (process.env.SLIPWAY_E2E_KEEP) return;
+  await running?.stop(page);
+  await lab.run('down');
+});
+
+const stateOf = (host: string) => lab.ssh(host, 'cat /var/lib/slipway/mysql/state').catch(String);
+const sql = (host: string, statements: string) =>
+  lab.ssh(
+    'node3',
+    `export KUBECONFIG=/etc/kubernetes/admin.conf
+     kubectl -n slipway-database exec -i "$(kubectl -n slipway-database get pods -l app=mysql --field-selector spec.nodeName=${host} -o name)" -c keeper -- \\
+       mysql --no-defaults -S /run/mysqld/mysqld.sock -N <<< "${statements}"`,
+  );
+
+async function whole(primary: string, replica: string): Promise<void> {
+  await expect(async () => {
+    expect(await sql(primary, 'SELECT @@read_only, @@rpl_semi_sync_source_enabled')).toBe('0\t1\n');
+    expect(
+      await sql(
+        replica,
+        'SELECT @@super_read_only, service_state FROM performance_schema.replication_connection_status',
+      ),
+    ).toBe('1\tON\n');
+    expect(await stateOf(replica)).toMatch(/^follows/);
+  }).toPass({ timeout: 8 * 60_000, intervals: [2_000] });
+}
+
+async function shownAs(state: string): Promise<void> {
+  await page.goto(`${plan}/cluster`);
+  await expect(page.locator('[data-capability="database"]')).toContainText(state);
+}
+
+async function openSwitch(): Promise<void> {
+  await page.goto(`${plan}/cluster`);
+  await page.getByRole('link', { name: 'Switch MySQL…' }).click();
+}
+
+/** To the host that the page proposes. @param gone the host that is off */
+async function switchTo(host: string, gone?: string): Promise<void> {
+  await openSwitch();
+  if (gone) {
+    await expect(page.getByText(new RegExp(`^${gone} can’t be reached by SSH .* may still be writing`))).toBeVisible();
+    await page.getByRole('checkbox', { name: /^The other host is switched off/ }).check();
+  }
+  await startTyped(page, 'Switch MySQL…', 'lab', `Let ${host} write`);
+  await endsWell(page, page.getByText(`MySQL of ${host} is the primary`));
+}
+
+async function committing(what: string, work: (writer: Writer) => Promise<void>): Promise<void> {
+  const writer = await startCommitting(facts, 'node3');
+  await writer.goesOn();
+  await work(writer).catch(async (error: unknown) => {
+    console.log(await stateOf('node1'), await stateOf('node2'));
+    throw error;
+  });
+  await writer.goesOn();
+  const { silentMs, acknowledged, lost } = await writer.stop();
+  console.log(`${what}: ${silentMs} ms without writes, ${acknowledged} acknowledged`);
+  expect(lost).toEqual([]);
+}
+
+test('it is chosen in the editor and installed', async () => {
+  await createOwner(page, running.ownerLink);
+  await planForLab(page, facts);
+  plan = planAddress(page);
+  await openStep(page, 'Database');
+  await choose(page, /^Database$/, /^MySQL on two hosts/);
+  await page.getByRole('radio', { name: /^Semi-synchronous/ }).check();
+  for (const [role, host] of Object.entries({ 'Primary on': 'node1', 'Replica on': 'node2' }))
+    for (const { name } of facts.hosts)
+      await page
+        .getByRole('group', { name: role })
+        .getByRole('checkbox', { name })
+        .setChecked(name === host);
+  await saved(page);
+  await picturesOf(page, 'lab-mysql-pair-form', () => expect(page.getByRole('checkbox').first()).toBeVisible());
+  await review(page);
+  await install(page);
+  await nameMysqlImages(facts.hosts);
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'));
+  await whole('node1', 'node2');
+});
+
+test('the primary hands over; the plan says so, and an install changes nothing', async () => {
+  await openSwitch();
+  await picturesOf(page, 'lab-mysql-switch', () => expect(page.locator('main h2').first()).toBeVisible());
+  await committing('a hand-over', () => switchTo('node2'));
+  await whole('node2', 'node1');
+  await shownAs('Up');
+  await expect(page.getByText('The plan was changed after it was installed')).toHaveCount(0);
+  await page.goto(plan);
+  await openStep(page, 'Database');
+  await expect(page.getByRole('group', { name: 'Primary on' }).getByRole('checkbox', { name: 'node2' })).toBeChecked();
+  await review(page);
+  await install(page);
+  await endsWell(page, page.getByText('Nothing had to be changed'));
+});
+
+test('the primary loses its power: nothing writes until the replica is promoted, and the old one comes back as its replica', async () => {
+  await committing('the primary is lost', async (writer) => {
+    await withoutPower(['node2'], async () => {
+      await expect.poll(() => stateOf('node1')).toMatch(/^reads only/);
+      await switchTo('node1', 'node2');
+      await writer.goesOn();
+      // As after a week: the logs from which it could catch up have expired.
+      await sql('node1', 'FLUSH LOCAL BINARY LOGS; PURGE BINARY LOGS BEFORE NOW() + INTERVAL 1 MINUTE');
+    });
+    await whole('node1', 'node2');
+  });
+  expect(await sql('node2', 'SELECT state FROM performance_schema.clone_status')).toBe('Completed\n');
+});
+
+test('the replica is lost with its disk: commits wait until the primary goes on alone, and a new machine follows', async () => {
+  await committing('the replica is lost', async (writer) => {
+    await lab.run('down', 'node2');
+    await expect.poll(() => stateOf('node1')).toMatch(/^holds commits back/);
+    await shownAs('Down');
+    await switchTo('node1', 'node2');
+    await writer.goesOn();
+    await shownAs('1 of 2');
+  });
+  await lab.run('up', 'node2');
+  facts = await lab.facts(3);
+  await acceptAnew(page, facts, 'node2');
+  await review(page);
+  await install(page);
+  await nameMysqlImages(facts.hosts);
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'));
+  await whole('node1', 'node2');
+});
+
+test('a primary that was only cut off stops when it sees the new one, and keeps what only it has', async () => {
+  await committing('the primary is cut off', async (writer) => {
+    const password = atob(
+      await lab.kubectl('node3', "-n slipway-database get secret mysql -o 'jsonpath={.data.rainbond}'"),
+    );
+    // A commit that never reaches the replica, from the host itself once its cable is pulled.
+    await lab.ssh(
+      'node1',
+      `systemd-run --quiet bash -c 'while timeout 3 bash -c ": < /dev/tcp/${facts.hosts[2]?.address}/22"; do sleep 1; done
+       MYSQL_PWD=${password} nsenter -m -t "$(pgrep -x mysqld)" /usr/bin/mysql --no-defaults -h 127.0.0.1 -u rainbond -e "CREATE TABLE console.apart (id INT)" && touch /run/acknowledged'`,
+    );
+    await lab.run('cut', 'node1');
+    await switchTo('node2', 'node1');
+    await writer.goesOn();
+    await lab.run('heal', 'node1');
+    await whole('node2', 'node1');
+  });
+  expect(
+    await lab.ssh('node1', 'ls /run/acknowledged /var/lib/slipway/mysql/set-aside/console/apart.ibd -d || true'),
+  ).toBe('/var/lib/slipway/mysql/set-aside/console/apart.ibd\n');
+  expect(await sql('node1', "SHOW TABLES IN console LIKE 'apart'")).toBe('');
+});
+
+test('both lose their power, and the pair comes back by itself', async () => {
+  await committing('both are off', async () => {
+    await withoutPower(['node1', 'node2'], async () => expect(await lab.apiReady(facts)).toBe(false));
+    await whole('node2', 'node1');
+  });
+});
+
+test('it is backed up, and both go back to the backup', async () => {
+  await sql('node2', 'CREATE TABLE console.teams (id INT PRIMARY KEY); INSERT INTO console.teams VALUES (1)');
+  await page.goto(`${plan}/cluster`);
+  await page.getByRole('link', { name: 'Back up MySQL…' }).click();
+  await page.getByRole('button', { name: 'Back up now' }).click();
+  await endsWell(page, page.getByText('The console has the backup'));
+  await sql('node2', 'UPDATE console.teams SET id = 2');
+  await page.goto(`${plan}/operations/restore-mysql`);
+  await startTyped(page, 'Restore MySQL…', 'lab', 'Restore lab');
+  await endsWell(page, page.getByText('MySQL is as the backup had it'));
+  for (const host of ['node1', 'node2']) expect(await sql(host, 'SELECT id FROM console.teams')).toBe('1\n');
+  expect(errors.filter((error) => !/WebSocket|ERR_CONNECTION|Failed to fetch|net::/.test(error))).toEqual([]);
+});

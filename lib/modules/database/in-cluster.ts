@@ -1,0 +1,36 @@
+import type { Plan } from '@/lib/plan/schema';
+
+/** As the makers publish them: 8.4 is supported until 2032. */
+export const mysqlImage = 'docker.io/library/mysql:8.4';
+export const proxyImage = 'docker.io/library/haproxy:3.2';
+
+export const databaseNamespace = 'slipway-database';
+/** Hosts with it carry a member. */
+export const memberLabel = 'slipway.io/mysql';
+
+/** What a step reads from the cluster: where the databases answer. */
+export const addressOutput = 'database-address';
+export const rainbondAccount = {
+  user: 'rainbond',
+  secret: 'mysql-rainbond',
+  console: 'console',
+  region: 'region',
+} as const;
+
+/** Where a host says whether its MySQL is the one that writes. */
+export const rolePort = 3380;
+
+/** Whether Slipway runs the plan's MySQL, as pods on hosts of the plan. */
+export const hasOwnMysql = ({ database }: Pick<Plan, 'database'>): boolean =>
+  database.kind === 'mysql-group' || database.kind === 'mysql-pair';
+
+/** What a group and a pair have in common. */
+export const ownMysqlTraits = (servers: (plan: Plan) => number) => ({
+  forRainbond: () => ({ ...rainbondAccount, host: `@{output:${addressOutput}}`, port: 3306 }),
+  images: () => [mysqlImage, proxyImage],
+  // A server with what stands beside it, and the proxy of each node.
+  requests: (plan: Plan) => ({
+    cpu: servers(plan) * 130 + plan.hosts.length * 10,
+    memory: servers(plan) * 1072 + plan.hosts.length * 32,
+  }),
+});

@@ -1,0 +1,13 @@
+#!/bin/bash
+# In the container of MySQL: an empty database where `folder` has none, and the folder of its socket.
+# shellcheck disable=SC2154
+if [ ! -d $folder/data ]; then
+  # what a start that was cut off left behind holds nothing yet
+  rm -rf $folder/new
+  mkdir -p $folder/new
+  chown mysql: $folder $folder/new
+  mysqld --no-defaults --initialize-insecure --user=mysql --datadir=$folder/new
+  mv $folder/new $folder/data
+fi
+mkdir -p /run/mysqld
+chown mysql: /run/mysqld

@@ -1,0 +1,136 @@
+import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
+import { CompileError } from '@/lib/runbook/compile-error';
+import { after } from '@/lib/runbook/milestones';
+import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
+import type { SecretSpec, Step } from '@/lib/runbook/runbook';
+import type { ServiceTarget } from '@/lib/runbook/service-target';
+import { file, waitFor } from '@/lib/runbook/step';
+import { quote } from '@/lib/text/quote';
+import { scriptFile } from '@/lib/text/script-file';
+import { addressOutput, databaseNamespace, memberLabel, rainbondAccount } from './in-cluster';
+import { type Member, serviceName, sumMark } from './manifests';
+import { rainbondWrites } from './proof';
+
+const replicationPassword = 'mysql-replication';
+const functions = scriptFile('lib/modules/database/mysql.sh');
+
+/** What a group and a pair differ in. */
+type Servers = {
+  action: string;
+  members: Member[];
+  manifests: { text: string; sum: string };
+  /** bash that prints how the servers are, and ends well when they are as they should be. */
+  whole: string;
+  /** bash for when the manifests are applied. */
+  applied?: string;
+  /** What a log calls them. */
+  called: string;
+};
+
+function servers(target: ServiceTarget, own: Servers): Step {
+  const { action, members } = own;
+  const manifests = `/var/lib/slipway/database/${action}.yaml`;
+  const secret = `/run/slipway/${action}/secret.yaml`;
+  const { text, sum } = own.manifests;
+  const state = `${functions}
+as_wanted() {
+  [ "$(kubectl -n ${databaseNamespace} get configmap mysql -o 'jsonpath={.metadata.annotations.${sumMark.replaceAll('.', '\\.')}}' 2>/dev/null)" = ${sum} ] || { echo 'MySQL is not there, or of another manifest'; return 1; }
+  rolled_out mysql && rolled_out mysql-proxy && ${own.whole}
+}`;
+  return clusterStep(target, {
+    action,
+    phase: 'database',
+    needs: after('cluster-ready', 'network-ready'),
+    files: [
+      file(manifests, '0644', text),
+      file(
+        secret,
+        '0600',
+        `apiVersion: v1
+kind: Secret
+metadata: {name: mysql, namespace: ${databaseNamespace}}
+stringData: {replication: "@{secret:${replicationPassword}|json}", rainbond: "@{secret:${rainbondAccount.secret}|json}"}
+`,
+      ),
+    ],
+    observe: `${state}
+command -v kubectl >/dev/null || exit 1
+as_wanted >/dev/null 2>&1 || exit 1`,
+    act: `kubectl create namespace ${databaseNamespace} --dry-run=client -o yaml | kubectl apply -f - >/dev/null
+kubectl label --overwrite nodes ${members.map(({ name }) => quote(name)).join(' ')} ${memberLabel}=true
+kubectl apply -f ${secret}
+kubectl apply -f ${manifests}${own.applied ?? ''}`,
+    verify: `${state}
+${waitFor}
+# a new member copies all data first, then the others start again one by one
+wait_for 1800 '${own.called}' as_wanted
+as_wanted`,
+    outputs: [
+      {
+        id: addressOutput,
+        secret: false,
+        read: `kubectl -n ${databaseNamespace} get service ${serviceName} -o 'jsonpath={.spec.clusterIP}'`,
+      },
+    ],
+    deadlineSeconds: { act: own.applied ? 720 : 120, verify: 1830 },
+    estimateSeconds: 60,
+  });
+}
+
+/** Both databases and the account; then a row that is written through the proxy of each member's host. */
+function databases(target: ServiceTarget, needs: string[]): Step {
+  const statements = '/run/slipway/mysql-databases/account.sql';
+  const { user, console, region } = rainbondAccount;
+  return clusterStep(target, {
+    action: 'mysql-databases',
+    phase: 'database',
+    needs,
+    reaches: ['database-ready'],
+    files: [
+      file(
+        statements,
+        '0600',
+        `CREATE DATABASE IF NOT EXISTS ${console} CHARACTER SET utf8mb4;
+CREATE DATABASE IF NOT EXISTS ${region} CHARACTER SET utf8mb4;
+-- the plugin that every client knows, where this MySQL still has it
+SET @plugin = (SELECT plugin_name FROM information_schema.plugins WHERE plugin_name = 'mysql_native_password' AND plugin_status = 'ACTIVE');
+SET @account = CONCAT("CREATE USER IF NOT EXISTS ${user}@'%' IDENTIFIED ", IFNULL(CONCAT('WITH ', @plugin), ''), " BY '@{secret:${rainbondAccount.secret}}'");
+PREPARE account FROM @account;
+EXECUTE account;
+GRANT ALL ON ${console}.* TO ${user}@'%';
+GRANT ALL ON ${region}.* TO ${user}@'%';
+`,
+      ),
+    ],
+    observe: `${rainbondWrites}
+command -v kubectl >/dev/null || exit 1
+proved >/dev/null 2>&1 || exit 1`,
+    act: `${functions}
+${waitFor}
+wait_for 60 'a member that writes' primary
+sql "$(primary)" < ${statements}`,
+    verify: `${rainbondWrites}
+${waitFor}
+wait_for 60 'MySQL by its proxies' proved
+proved`,
+    deadlineSeconds: { act: 120 },
+    estimateSeconds: 5,
+  });
+}
+
+/** @throws CompileError for a host that is known by its name alone */
+export function membersOf(hosts: readonly PlanHost[]): Member[] {
+  const members = hosts.map((host) => ({ name: host.name, address: internalAddressOf(host) }));
+  const unusable = members.find(({ address }) => !/^[0-9.]+$/.test(address));
+  if (unusable) throw new CompileError('value-unusable', { path: 'hosts.address', found: unusable.address });
+  return members;
+}
+
+/** The servers, then Rainbond's databases on them. */
+export function mysqlSteps(target: ServiceTarget, own: Servers) {
+  const made = servers(target, own);
+  const secrets = [replicationPassword, rainbondAccount.secret].map(
+    (id): SecretSpec => ({ id, scope: 'plan', kind: 'hex-32' }),
+  );
+  return { steps: [made, databases(target, [made.id])], secrets, namespaces: [databaseNamespace] };
+}

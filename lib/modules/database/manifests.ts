@@ -1,0 +1,165 @@
+import { sha256 } from '@/lib/runbook/sha256';
+import { scriptFile } from '@/lib/text/script-file';
+import { databaseNamespace, memberLabel, mysqlImage, proxyImage, rolePort } from './in-cluster';
+
+export const serviceName = 'mysql';
+
+/** Of what the manifests are. */
+export const sumMark = 'slipway.io/manifest-sha256';
+
+export type Member = { name: string; address: string };
+
+/** Why each is as it is: docs/decisions/010-mysql-group.md. */
+const configuration = (port: number) => `[mysqld]
+user = mysql
+datadir = /var/lib/mysql/data
+socket = /run/mysqld/mysqld.sock
+pid-file = /run/mysqld/mysqld.pid
+port = ${port}
+bind_address = *
+mysqlx = OFF
+secure_file_priv = NULL
+skip_name_resolve = ON
+character_set_server = utf8mb4
+max_connections = 1000
+loose_mysql_native_password = ON
+gtid_mode = ON
+enforce_gtid_consistency = ON
+binlog_expire_logs_seconds = 604800
+relay_log = relay-bin
+super_read_only = ON
+`;
+
+const proxyConfiguration = (members: readonly Member[], port: number) => `defaults
+  mode tcp
+  timeout connect 2s
+  timeout check 3s
+  timeout client 8h
+  timeout server 8h
+listen mysql
+  bind :3306
+  option httpchk GET /
+  default-server check port ${rolePort} inter 1s fall 2 rise 1 on-marked-down shutdown-sessions
+${members.map(({ name, address }) => `  server ${name} ${address}:${port}\n`).join('')}`;
+
+const indented = (text: string, by: number) =>
+  text
+    .trimEnd()
+    .split('\n')
+    .map((line) => (line === '' ? '' : ' '.repeat(by) + line))
+    .join('\n');
+
+/** What a group and a pair differ in: further lines of my.cnf, what starts a server, and what runs beside it. */
+type Own = { settings: string; start: string; keeper: string };
+
+/** Servers on the hosts' own network, whose data stay on their hosts, and on every node a proxy to the one that writes. */
+export function mysqlManifests(members: readonly Member[], port: number, own: Own): { text: string; sum: string } {
+  const files = {
+    'my.cnf': configuration(port) + own.settings,
+    'haproxy.cfg': proxyConfiguration(members, port),
+    'start.sh': own.start,
+    'keeper.sh': own.keeper,
+    'role.sh': scriptFile('lib/modules/database/role.sh'),
+  };
+  const environment = `
+        - {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
+        - {name: MYSQL_PORT, value: "${port}"}
+        - {name: MEMBERS, value: ${JSON.stringify(members.map(({ address }) => address).join(' '))}}
+        - {name: REPLICATION_PASSWORD, valueFrom: {secretKeyRef: {name: mysql, key: replication}}}`;
+  const container = (name: string, script: string, more: string) => `
+      - name: ${name}
+        image: ${mysqlImage}
+        imagePullPolicy: IfNotPresent
+        command: [bash, /etc/slipway/${script}]
+        env:${environment}
+        ${more}
+        volumeMounts:
+        - {name: files, mountPath: /etc/slipway}
+        - {name: role, mountPath: /run/role}
+        - {name: socket, mountPath: /run/mysqld}
+        - {name: data, mountPath: /var/lib/mysql}`;
+  const text = `apiVersion: v1
+kind: ConfigMap
+metadata: {name: mysql, namespace: ${databaseNamespace}, annotations: {${sumMark}: MANIFEST-SUM}}
+data:
+${Object.entries(files)
+  .map(([name, text]) => `  ${name}: |\n${indented(text, 4)}\n`)
+  .join('')}---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: mysql, namespace: ${databaseNamespace}}
+spec:
+  selector: {matchLabels: {app: mysql}}
+  template:
+    metadata: {labels: {app: mysql}, annotations: {${sumMark}: MANIFEST-SUM}}
+    spec:
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      nodeSelector: {${memberLabel}: "true"}
+      priorityClassName: system-node-critical
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      tolerations: [{operator: Exists}]
+      containers:${container(
+        'mysql',
+        'start.sh',
+        `resources: {requests: {cpu: 100m, memory: 1Gi}}
+        readinessProbe:
+          httpGet: {path: /online, port: ${rolePort}}
+          periodSeconds: 5`,
+      )}${container('keeper', 'keeper.sh', 'resources: {requests: {cpu: 20m, memory: 32Mi}}')}
+      - name: role
+        image: ${proxyImage}
+        imagePullPolicy: IfNotPresent
+        command: [bash, /etc/slipway/role.sh]
+        env: [{name: ROLE_PORT, value: "${rolePort}"}]
+        resources: {requests: {cpu: 10m, memory: 16Mi}}
+        volumeMounts:
+        - {name: files, mountPath: /etc/slipway}
+        - {name: role, mountPath: /run/role}
+      volumes:
+      - {name: files, configMap: {name: mysql}}
+      - {name: role, emptyDir: {medium: Memory}}
+      - {name: socket, emptyDir: {medium: Memory}}
+      - {name: data, hostPath: {path: /var/lib/slipway/mysql, type: DirectoryOrCreate}}
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: mysql-proxy, namespace: ${databaseNamespace}}
+spec:
+  selector: {matchLabels: {app: mysql-proxy}}
+  # a node's clients have no other proxy: the new one runs before the old one ends
+  updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
+  template:
+    metadata: {labels: {app: mysql-proxy}, annotations: {${sumMark}: MANIFEST-SUM}}
+    spec:
+      priorityClassName: system-node-critical
+      terminationGracePeriodSeconds: 5
+      automountServiceAccountToken: false
+      tolerations: [{operator: Exists}]
+      containers:
+      - name: proxy
+        image: ${proxyImage}
+        imagePullPolicy: IfNotPresent
+        command: [haproxy, -W, -db, -f, /etc/slipway/haproxy.cfg]
+        ports: [{containerPort: 3306}]
+        readinessProbe: {tcpSocket: {port: 3306}, periodSeconds: 2}
+        resources: {requests: {cpu: 10m, memory: 32Mi}}
+        volumeMounts:
+        - {name: files, mountPath: /etc/slipway}
+      volumes:
+      - {name: files, configMap: {name: mysql}}
+---
+# each node's clients use the proxy of that node: none waits for a node that is gone
+apiVersion: v1
+kind: Service
+metadata: {name: ${serviceName}, namespace: ${databaseNamespace}}
+spec:
+  selector: {app: mysql-proxy}
+  internalTrafficPolicy: Local
+  ports: [{port: 3306}]
+`;
+  const sum = sha256(text);
+  // Programs read their files when they start: pods of other files are other pods.
+  return { sum, text: text.replaceAll('MANIFEST-SUM', sum) };
+}

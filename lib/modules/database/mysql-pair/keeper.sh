@@ -1,0 +1,141 @@
+#!/bin/bash
+# Lets the MySQL beside it write, or follow the other one. Who writes is a row that replicates with the data: a server's UUID, and the term in which
+# that was decided. The later term counts. Only a person's order changes it: docs/decisions/012-mysql-pair.md.
+# HOST_IP: the host's address; MEMBERS: those of both; MYSQL_PORT; REPLICATION_PASSWORD
+: "${waits?1 where a commit waits for the replica, else 0}"
+. lib/modules/database/keeping.sh
+folder=/var/lib/mysql
+for each in $MEMBERS; do [ "$each" = "$HOST_IP" ] || peer=$each; done
+login="SOURCE_USER = 'replication', SOURCE_PASSWORD = '${REPLICATION_PASSWORD:0:32}'"
+received="IFNULL((SELECT received_transaction_set FROM performance_schema.replication_connection_status WHERE channel_name = ''), '')"
+facts="SELECT @@server_uuid, @@read_only = 0, IFNULL(term, 0), IFNULL(writer, '-'), IFNULL(alone, 0),
+  (SELECT COUNT(*) FROM performance_schema.replication_connection_status io JOIN performance_schema.replication_applier_status applier USING (channel_name)
+    WHERE io.service_state = 'ON' AND applier.service_state = 'ON'),
+  REPLACE(CONCAT(@@gtid_executed, ',', $received), '\n', '') FROM (SELECT 1) one LEFT JOIN mysql.slipway_pair ON TRUE"
+
+mark() { if [ "$2" = 1 ]; then touch "$said/$1"; else rm -f "$said/$1"; fi; }
+# WORD TEXT: for the log, and for runs on the host
+tell() {
+  [ "$*" != "${told:-}" ] || return 0
+  told=$*
+  echo "$told"
+  echo "$told" > $folder/state.new && mv $folder/state.new $folder/state
+}
+holds() { [ "$(mine "SELECT $1")" = 1 ]; }
+lacks_nothing() { holds "GTID_SUBSET('$their_set', '$set')"; }
+# WRITER ALONE. By the clock too: of two orders given while the hosts were apart, the later one counts.
+decide() { echo "REPLACE INTO mysql.slipway_pair VALUES (1, GREATEST($term + 1, ${their_term:-0} + 1, UNIX_TIMESTAMP()), '$1', $2)"; }
+
+# What it has received may have been acknowledged: it is applied before anybody writes.
+leave_source() {
+  ! holds 'COUNT(*) FROM performance_schema.replication_connection_configuration' && return
+  [ "$(mine "STOP REPLICA IO_THREAD; START REPLICA SQL_THREAD; SET @all = $received; SELECT WAIT_FOR_EXECUTED_GTID_SET(@all, 600)" 630)" = 0 ] &&
+    mine 'STOP REPLICA; RESET REPLICA ALL'
+}
+
+write() {
+  local waiting=$((waits && !alone))
+  if [ "$open" = 0 ]; then
+    if [ -z "$them" ] && [ "$alone" = 0 ]; then tell "waits for $peer, which may have taken over"; return; fi
+    if [ -n "$them" ] && { [ "$their_open" = 1 ] || ! lacks_nothing; }; then tell "waits: $peer writes, or has transactions that this one lacks"; return; fi
+    leave_source && mine "SET GLOBAL rpl_semi_sync_source_enabled = $waiting; SET GLOBAL read_only = OFF" || return
+  fi
+  mark primary 1
+  if [ "$alone" = 1 ] && [ "$their_follows" = 1 ] && [ "$their_term" = "$term" ] && holds "GTID_SUBSET('$set', '$their_set')"; then
+    mine "SET GLOBAL rpl_semi_sync_source_enabled = $waits; UPDATE mysql.slipway_pair SET alone = 0" 3
+    return
+  fi
+  holds "@@rpl_semi_sync_source_enabled = $waiting" || mine "SET GLOBAL rpl_semi_sync_source_enabled = $waiting"
+  if [ "$waiting" = 1 ] && [ "$their_follows" != 1 ]; then tell "holds commits back until $peer follows"; return; fi
+  well=1
+  if [ "$alone" = 1 ]; then tell "writes without $peer"; else tell "writes for both"; fi
+}
+
+follow() {
+  if [ -z "$them" ]; then tell "reads only, and $peer does not answer"; return; fi
+  if [ "$their_term" = 0 ] && [ "$term" = 0 ]; then tell 'new like the other one'; return; fi
+  if [ "$their_term" -lt "$term" ]; then tell "reads only, and $peer is behind"; return; fi
+  # Without the other's own: a replica may apply one in the moment before its source has committed it.
+  if [ "$their_term" -gt "$term" ] && ! holds "GTID_SUBSET('$set', '$their_set,$them:1-9223372036854775806')"; then
+    tell "diverged from $peer: its data are kept in set-aside, and it begins anew"
+    touch $folder/diverged
+    mine SHUTDOWN
+    return
+  fi
+  if [ "$follows" = 0 ]; then
+    local purged
+    purged=$(ask "$peer" "SELECT REPLACE(@@gtid_purged, '\n', '')") || return
+    if ! holds "GTID_SUBSET('$purged', '$set')"; then
+      tell "copies all data of $peer, whose logs no longer reach back"
+      # It ends the server, whose container starts again.
+      mine "STOP REPLICA; SET GLOBAL super_read_only = OFF, clone_valid_donor_list = '$peer:$MYSQL_PORT';
+        CLONE INSTANCE FROM replication@'$peer':$MYSQL_PORT IDENTIFIED BY '${REPLICATION_PASSWORD:0:32}' REQUIRE SSL" 86400
+      mine 'SET GLOBAL super_read_only = ON'
+      return
+    fi
+    # Only for another source: a change drops what was received and is not applied yet.
+    holds "COUNT(*) FROM performance_schema.replication_connection_configuration WHERE host = '$peer'" ||
+      mine "STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST = '$peer', SOURCE_PORT = $MYSQL_PORT, $login, SOURCE_SSL = 1, SOURCE_AUTO_POSITION = 1,
+        SOURCE_CONNECT_RETRY = 2, SOURCE_RETRY_COUNT = 0, SOURCE_HEARTBEAT_PERIOD = 2"
+    tell "connects to $peer $(mine "SELECT last_error_message FROM performance_schema.replication_connection_status UNION
+      SELECT last_error_message FROM performance_schema.replication_applier_status_by_coordinator")"
+    mine 'SET GLOBAL rpl_semi_sync_source_enabled = OFF; START REPLICA'
+  elif [ "$their_writer" != "$them" ]; then tell "reads only, like $peer: one of them has to be made the primary"
+  elif [ "$their_open" = 0 ] || [ "$their_term" != "$term" ] || [ "$alone" = 1 ]; then tell "catches up with $peer"
+  else
+    well=1
+    tell "follows $peer"
+  fi
+}
+
+# Prints why not.
+obey() {
+  case $1 in
+    hand-over)
+      [ "$writer" = "$me" ] || return 0
+      [ "$their_follows" = 1 ] && [ "$alone" = 0 ] || { echo "$peer does not follow, or has not caught up"; return 1; }
+      mark primary 0
+      # The row is the last transaction: the other one writes when it has that, and so all before it.
+      mine "SET lock_wait_timeout = 20; SET GLOBAL read_only = ON; $(decide "$them" 0); SET GLOBAL super_read_only = ON" 30 2>&1
+      ;;
+    begin | lead)
+      [ "$1" = lead ] || [ "$term $their_term" = '0 0' ] || return 0
+      [ "$writer $open $their_follows" != "$me 1 1" ] || return 0
+      [ "$their_open" != 1 ] || { echo "$peer still writes"; return 1; }
+      [ -z "$them" ] || lacks_nothing || { echo "$peer has transactions that this one lacks"; return 1; }
+      [ -n "$them" ] || [ "$term" != 0 ] || { echo 'this one has no data'; return 1; }
+      leave_source 2>&1 || { echo 'what it has received is not applied yet'; return 1; }
+      mine "SET GLOBAL rpl_semi_sync_source_enabled = OFF; SET GLOBAL super_read_only = OFF; $(decide "$me" 1)" 2>&1
+      ;;
+  esac
+}
+
+round() {
+  read -r me open term writer alone follows set <<< "$(mine "$facts" 2> /dev/null)"
+  if [ -z "$me" ]; then mark primary 0; tell 'silent: MySQL does not answer'; return; fi
+  mark primary "$open"
+  read -r them their_open their_term their_writer _ their_follows their_set <<< "$(ask "$peer" "$facts")"
+  local leads=0
+  if [ "$writer" = "$me" ] && [ "${their_term:-0}" -le "$term" ]; then leads=1; fi
+  if [ "$open" = 1 ] && [ $leads = 0 ]; then
+    mark primary 0
+    tell "stops: $peer has taken over"
+    # Clients go first: one whose commit waits for the replica must not be told that it is done.
+    mine 'SET GLOBAL offline_mode = ON; SHUTDOWN'
+  elif [ -e $folder/order ]; then
+    local order why age=$(($(date +%s) - $(stat -c %Y $folder/order)))
+    order=$(cat $folder/order)
+    rm -f $folder/order
+    # one that nobody waits for any more was given in another situation
+    [ $age -lt 60 ] || return
+    if why=$(obey "$order"); then echo obeyed; else echo "${why:-MySQL did not answer in time}"; fi > $folder/answer.new
+    mv $folder/answer.new $folder/answer
+  elif [ $leads = 1 ]; then write
+  else follow
+  fi
+}
+while sleep 1; do
+  well=0
+  round
+  mark online $well
+done

@@ -1,0 +1,29 @@
+#!/bin/bash
+# MySQL of one host of a pair. It only reads until the keeper beside it lets it write. The first start makes an empty database.
+# HOST_IP: the host's address; REPLICATION_PASSWORD: of the common account of both
+set -eu
+folder=/var/lib/mysql
+# the keeper's wish: these data have transactions that the host that writes now lacks
+if [ -e $folder/diverged ]; then
+  if [ -d $folder/data ]; then
+    rm -rf $folder/set-aside
+    mv $folder/data $folder/set-aside
+  fi
+  rm $folder/diverged
+fi
+. lib/modules/database/initialize.sh
+# A line is a statement. Each server makes account and table by itself; the table's row is replicated.
+(umask 077 && cat > /run/mysqld/accounts.sql) << SQL
+SET GLOBAL super_read_only = OFF;
+SET sql_log_bin = 0;
+CREATE TABLE IF NOT EXISTS mysql.slipway_pair (id INT PRIMARY KEY, term BIGINT NOT NULL, writer CHAR(36) NOT NULL, alone BOOL NOT NULL);
+CREATE USER IF NOT EXISTS replication@'%' IDENTIFIED BY '${REPLICATION_PASSWORD:0:32}' REQUIRE SSL;
+GRANT REPLICATION SLAVE, BACKUP_ADMIN ON *.* TO replication@'%';
+GRANT SELECT ON performance_schema.* TO replication@'%';
+GRANT SELECT ON mysql.slipway_pair TO replication@'%';
+SET sql_log_bin = 1;
+SET GLOBAL super_read_only = ON;
+SQL
+chown mysql: /run/mysqld/accounts.sql
+IFS=. read -r a b c d <<< "$HOST_IP"
+exec mysqld --defaults-file=/etc/slipway/my.cnf --init-file=/run/mysqld/accounts.sql --server-id=$(((a << 24) + (b << 16) + (c << 8) + d)) --report-host="$HOST_IP"

@@ -1,0 +1,43 @@
+import { scriptFile } from '@/lib/text/script-file';
+import type { Steps } from '../../module';
+import { serversOf } from '../../of-plan';
+import { memberLabel } from '../in-cluster';
+import { membersOf, mysqlSteps } from '../install';
+import { mysqlManifests } from '../manifests';
+import { pairPort } from './traits';
+
+const folder = 'lib/modules/database/mysql-pair';
+
+/** Why each is as it is: docs/decisions/012-mysql-pair.md. */
+const settings = (waits: boolean) => `plugin_load_add = semisync_source.so;semisync_replica.so;mysql_clone.so
+loose_rpl_semi_sync_source_timeout = 4294967295
+loose_rpl_semi_sync_replica_enabled = ${waits ? 'ON' : 'OFF'}
+skip_replica_start = ON
+sync_relay_log = 1
+replica_net_timeout = 10
+`;
+
+const steps: Steps<'database', 'mysql-pair'> = (target, { replication }) => {
+  const waits = replication === 'semi-synchronous';
+  const servers = membersOf(serversOf(target.plan, 'database'));
+  // In an order that a switch leaves alone: other manifests would start both again.
+  const members = servers.toSorted((a, b) => (a.address < b.address ? -1 : 1));
+  const begin = scriptFile(`${folder}/begin.sh`, {
+    node: servers[0]?.name ?? '',
+    label: memberLabel,
+    others: members.map(({ name }) => `metadata.name!=${name}`).join(','),
+  });
+  return mysqlSteps(target, {
+    action: 'mysql-pair',
+    members,
+    manifests: mysqlManifests(members, pairPort, {
+      settings: settings(waits),
+      start: scriptFile(`${folder}/start.sh`),
+      keeper: scriptFile(`${folder}/keeper.sh`, { waits: Number(waits) }),
+    }),
+    applied: `\n${begin}`,
+    whole: 'paired',
+    called: 'the pair of MySQL',
+  });
+};
+export default steps;

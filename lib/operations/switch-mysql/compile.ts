@@ -1,0 +1,44 @@
+import { rolePort } from '@/lib/modules/database/in-cluster';
+import type { Plan, PlanHost } from '@/lib/plan/schema';
+import { type Runbook, runbookSchema } from '@/lib/runbook/runbook';
+import { step, waitFor } from '@/lib/runbook/step';
+import { scriptFile } from '@/lib/text/script-file';
+
+const kind = 'switch-mysql';
+
+/**
+ * The other host stops writing and hands over; then the chosen one writes. No step asks the cluster's API.
+ *
+ * @param other null: it is off
+ */
+export function compileSwitch(plan: Plan, host: PlanHost, other: PlanHost | null): Runbook {
+  const functions = `${scriptFile('lib/operations/switch-mysql/order.sh', { port: rolePort })}\n${waitFor}`;
+  const handOver = (other ? [other] : []).map(({ name }) =>
+    step({
+      ...{ action: 'switch-mysql-hand-over', host: name, phase: kind, needs: [] },
+      observe: `${functions}\n! writes > /dev/null || exit 1`,
+      act: `${functions}\nwait_for 60 'the hand-over' order hand-over`,
+      verify: `${functions}
+! writes > /dev/null || { echo 'MySQL of this host still writes' >&2; exit 1; }
+echo 'MySQL of this host only reads'`,
+      deadlineSeconds: { act: 200 },
+      estimateSeconds: 2,
+    }),
+  );
+  const lead = step({
+    ...{ action: 'switch-mysql-lead', host: host.name, phase: kind, needs: handOver.map(({ id }) => id) },
+    observe: 'exit 1',
+    act: `${functions}\nwait_for 60 'MySQL to become the primary' order lead`,
+    verify: `${functions}
+wait_for 60 'MySQL to write' writes
+echo 'MySQL of this host is the primary'`,
+    deadlineSeconds: { act: 900 },
+    estimateSeconds: 4,
+  });
+  return runbookSchema.parse({
+    ...{ formatVersion: 1, kind, plan: plan.name, phases: [{ id: kind }], secrets: [], watch: null },
+    hosts: [...(other ? [other] : []), host].map(({ name, address, roles }) => ({ name, address, roles })),
+    steps: [...handOver, lead],
+    mysqlPrimary: host.name,
+  });
+}

@@ -1,0 +1,60 @@
+import type { z } from 'zod';
+import { installedOf } from '@/lib/cluster/installed';
+import { serversOf } from '@/lib/modules/of-plan';
+import type { Plan, PlanHost } from '@/lib/plan/schema';
+import { getPlan } from '@/lib/store/plans';
+import { type Prepared, refusal, type Section } from '../prepared';
+import { reach } from '../reached-host';
+import { compileSwitch } from './compile';
+import type { switchMysql } from './operation';
+
+type Form = z.output<typeof switchMysql.form>;
+
+/** From the plan as it was installed, and from which of its two hosts let the console in now. */
+export async function prepareSwitch(planId: string, asked: Form): Promise<Prepared> {
+  const installed = await installedOf(planId);
+  const [primary, replica] =
+    installed?.plan.database.kind === 'mysql-pair' ? serversOf(installed.plan, 'database') : [];
+  if (!installed || !primary || !replica) {
+    const { document: plan, revision } = await getPlan(planId);
+    return { plan, revision, form: asked, ...refusal(installed ? 'no-pair' : 'no-cluster') };
+  }
+  const { plan, revision } = installed;
+  const both = [primary, replica];
+  const problems = new Map(await Promise.all(both.map(async (each) => [each, await reach(each)] as const)));
+  const usual = problems.get(replica) !== '' && problems.get(primary) === '' ? primary : replica;
+  const host = asked.host === '' ? usual : both.find(({ name }) => name === asked.host);
+  const choices = { host: both.map(({ name, address }) => ({ value: name, text: `${name} (${address})` })) };
+  const known = { plan, revision, choices, form: { ...asked, host: host?.name ?? asked.host } };
+  if (!host)
+    return { ...known, ...refusal('no-such-host', { host: asked.host, primary: primary.name, replica: replica.name }) };
+  const other = host === primary ? replica : primary;
+  const gone = asked.gone === 'yes';
+  const refuse = (code: string, about: PlanHost) => ({
+    ...known,
+    ...refusal(code, { host: about.name, problem: problems.get(about) ?? '' }),
+  });
+  if (problems.get(host) !== '') return refuse('unreachable', host);
+  if (!gone && problems.get(other) !== '') return refuse('other-unreachable', other);
+  if (gone && problems.get(other) === '') return refuse('still-there', other);
+  return {
+    ...known,
+    runbook: compileSwitch(plan, host, gone ? null : other),
+    sections: async () => switchSections(plan, host, other, gone),
+  };
+}
+
+/** What happens, what can be lost, and what becomes of the other host. */
+export function switchSections({ database }: Plan, host: PlanHost, other: PlanHost, gone: boolean): Section[] {
+  const values = { host: host.name, other: other.name };
+  const lines = (texts: string[]) => texts.map((text) => ({ text: `what.${text}`, values }));
+  const promotes = host.roles.includes('mysql-replica');
+  const waits = database.kind === 'mysql-pair' && database.replication === 'semi-synchronous';
+  const happens = promotes ? [...(gone ? [] : ['handOver']), 'lead', 'plan'] : ['alone'];
+  const loses = !promotes ? ['copy'] : [...(gone ? [] : ['orderly']), waits ? 'acknowledged' : 'last', 'since'];
+  return [
+    { title: { text: 'happens' }, lines: lines(happens), inOrder: true },
+    { title: { text: 'loses' }, lines: lines(loses) },
+    { title: { text: 'afterwards' }, lines: lines(['returns', ...(promotes ? ['setAside', 'back'] : [])]) },
+  ];
+}
