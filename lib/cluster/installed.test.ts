@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
-import { goldenRunbook } from '@/lib/runbook/testing';
+import { goldenInput, goldenRunbook } from '@/lib/runbook/testing';
 import { fakeRunbook } from '@/lib/runs/fake-runbook';
 import { runKubeconfig } from '@/lib/runs/runs';
 import { clusterProvedBy } from '@/lib/store/cluster-proof';
@@ -18,14 +18,14 @@ afterAll(() => database.close());
 
 const runbook = fakeRunbook([{ id: 'a' }], { watch: { kubeconfigOutput: 'kc', namespaces: [], rainbond: false } });
 
-async function newPlan(): Promise<string> {
+async function newPlan(document = samplePlan((plan) => withRainbond(plan))): Promise<string> {
   const planId = randomUUID();
   await database.pool.query(`INSERT INTO plan (id, name, updated_at, updated_by) VALUES ($1, 'p', now(), 'test')`, [
     planId,
   ]);
   await database.pool.query(
     `INSERT INTO plan_revision (plan_id, number, document, created_by) VALUES ($1, 1, $2, 'test')`,
-    [planId, JSON.stringify(samplePlan((plan) => withRainbond(plan)))],
+    [planId, JSON.stringify(document)],
   );
   return planId;
 }
@@ -147,6 +147,22 @@ it('has the Rainbond of its last upgrade, beside the Kubernetes of another', asy
   await upgrade(2, 'upgrade-rainbond', { rainbond });
   await upgrade(3, 'upgrade-kubernetes', { kubernetes: 'v1.37.3' });
   expect((await installedOf(planId))?.plan).toMatchObject({ rainbond, kubernetes: { version: 'v1.37.3' } });
+});
+
+it('has the primary of MySQL that its last switch made, if that succeeded', async () => {
+  const planId = await newPlan(goldenInput('mysql-pair').plan);
+  await run(planId, 1, 'install', 'succeeded');
+  const switched = async (number: number, state: string, mysqlPrimary: string) => {
+    const id = await run(planId, number, 'switch-mysql', state, false);
+    await database.pool.query('UPDATE run SET runbook = $2 WHERE id = $1', [
+      id,
+      JSON.stringify({ ...runbook, mysqlPrimary }),
+    ]);
+    return (await installedOf(planId))?.plan.hosts.find(({ roles }) => roles.includes('mysql-primary'))?.name;
+  };
+  expect(await switched(2, 'succeeded', 'node-2')).toBe('node-2');
+  expect(await switched(3, 'failed', 'node-1')).toBe('node-2');
+  expect(await switched(4, 'succeeded', 'node-1')).toBe('node-1');
 });
 
 it('comes with the kubeconfig that the same run read', async () => {
