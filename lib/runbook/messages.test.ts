@@ -10,6 +10,7 @@ import { compileDefragmentation } from '@/lib/operations/defragment-etcd/compile
 import { compileRenewal } from '@/lib/operations/renew-certificates/compile';
 import { compileRestore } from '@/lib/operations/restore-etcd/compile';
 import { compileTrial } from '@/lib/operations/try-etcd-restore/compile';
+import { etcdMembers } from '@/lib/plan/etcd-layout';
 import { compileErrorCodes } from './compile-error';
 import { goldenInput, goldenRunbook } from './testing';
 
@@ -30,6 +31,7 @@ const actions = runbooks.flatMap(({ steps }) => steps.map(({ id }) => id.split('
 const { plan } = goldenInput('rainbond-5.17');
 const renewal = compileRenewal({ ...plan, etcd: { kind: 'kubernetes' } });
 const { plan: withWorkers } = goldenInput('six-hosts-openeuler');
+const { plan: apart } = goldenInput('etcd-hosts');
 const host = plan.hosts[0];
 const snapshot = { id: 's', artifact: 'p/s.sealed', sha256: '', bytes: 1 };
 const runner = { host: host?.name ?? '', kubeconfig: 'admin.conf' as const, zstd: false };
@@ -39,6 +41,7 @@ const operations = [
   ...(host ? [compileBackup(plan, { host, newest: null }), compileDefragmentation(plan, host)] : []),
   ...(host ? [compileTrial(plan, host, { ...snapshot, openBytes: 1, revision: '1' })] : []),
   compileRestore(plan, plan.hosts, snapshot),
+  compileRestore(apart, etcdMembers(apart), snapshot),
   compileMysqlBackup({ plan, runner }, null),
 ];
 /** Names of a step as well as of its phase. */

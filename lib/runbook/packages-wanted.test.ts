@@ -5,7 +5,9 @@ import { packagesOfInstall } from '@/lib/plan/host-packages';
 import { goldenInput, goldenRunbook } from './testing';
 
 const installs = readdirSync(join(import.meta.dirname, 'golden'), { withFileTypes: true }).flatMap((entry) =>
-  entry.isDirectory() && !/^(uninstall|migrate|remove|upgrade|restore|add|adopt)-/.test(entry.name) ? [entry.name] : [],
+  entry.isDirectory() && !/^(uninstall|migrate|remove|upgrade|restore|switch|add|adopt)-/.test(entry.name)
+    ? [entry.name]
+    : [],
 );
 
 test.each(installs)('%s installs no package that its list of artifacts would lack', (name) => {

@@ -77,3 +77,12 @@ export function stampOf(
  * in the error.
  */
 export const waitFor = scriptFile('lib/runbook/wait-for.sh');
+
+/**
+ * bash for a verify, after an act that has waited for the same. A cluster goes on working between the two, such as an operator that begins to replace pods:
+ * what is undone for a moment is waited for again.
+ *
+ * @param seconds less than the verify's deadline
+ */
+export const stillHolds = (check: string, seconds = 90): string => `${waitFor}
+if shown=$(${check}); then [ -z "$shown" ] || echo "$shown"; else wait_for ${seconds} 'what held a moment ago' ${check} || exit 1; fi`;

@@ -18,7 +18,7 @@ import { nodesParameters, verifyNetwork, verifyNodes } from '@/lib/runbook/kuber
 import { outOfInstall, withoutMilestones } from '@/lib/runbook/milestones';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { podNetwork } from '@/lib/runbook/services';
-import { type StepDraft, scriptHead, step, stepId, waitFor } from '@/lib/runbook/step';
+import { type StepDraft, scriptHead, step, stepId, stillHolds, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { type ScriptParameters, scriptFile } from '@/lib/text/script-file';
 import { compileBackup } from '../back-up-etcd/compile';
@@ -227,7 +227,7 @@ function check(context: Context, host: Target): Step {
       config: '/run/slipway/upgrade-check/kubeadm.yaml',
     }),
     verify: `${script('gate', gateOf(context))}
-gate
+${stillHolds('gate')}
 echo 'All control planes are well'`,
     deadlineSeconds: { act: 900 },
     estimateSeconds: 10,
@@ -356,7 +356,7 @@ read -r _ _ _ by <<< "$(about_node)"
 has_version > /dev/null || exit 1`,
     act: script('return', { node: host.name, version }),
     verify: `${look}
-has_version >&2
+${stillHolds('has_version')}
 echo ${quote(`${host.name} is Ready with ${version}`)}`,
     deadlineSeconds: { act: 360 },
     estimateSeconds: 5,

@@ -19,7 +19,7 @@ import type { RainbondTarget } from '@/lib/runbook/rainbond/target';
 import { rainbondTarget } from '@/lib/runbook/rainbond-target';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { podNetwork, reachedHosts, serviceSteps } from '@/lib/runbook/services';
-import { stepId, waitFor } from '@/lib/runbook/step';
+import { stepId, stillHolds, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import { backupStep } from '../back-up-mysql/compile';
 
@@ -119,7 +119,7 @@ has_release > /dev/null || exit 1`,
 ${waitFor}
 wait_for 900 'Rainbond ${version}' has_release`,
     verify: `${has}
-has_release || exit 1
+${stillHolds('has_release')}
 echo 'Every component runs Rainbond ${version}'`,
     deadlineSeconds: { act: 930 },
     estimateSeconds: 10,

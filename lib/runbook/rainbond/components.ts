@@ -1,5 +1,5 @@
 import type { Step } from '../runbook';
-import { stepId, waitFor } from '../step';
+import { stepId, stillHolds, waitFor } from '../step';
 import { clusterStep } from './cluster-step';
 import { componentsReady } from './components-ready';
 import { namespace } from './names';
@@ -66,9 +66,9 @@ ${wait}if ! wait_for ${seconds} 'Rainbond' ${signsIn ? 'ready_with_login' : 'com
 fi
 components`,
     verify: `${ready}
-components_ready || exit 1
+${stillHolds('components_ready', 600)}
 echo 'Every component is Ready'`,
-    deadlineSeconds: { act: seconds + 60 },
+    deadlineSeconds: { act: seconds + 60, verify: 660 },
     estimateSeconds: 210,
   });
 }

@@ -1,5 +1,5 @@
 import type { Step } from '../runbook';
-import { waitFor } from '../step';
+import { stillHolds, waitFor } from '../step';
 import { clusterStep } from './cluster-step';
 import type { RainbondTarget } from './target';
 
@@ -41,7 +41,7 @@ ports_answer >/dev/null 2>&1 || exit 1`,
 ${waitFor}
 wait_for 180 'the entry' ports_answer`,
     verify: `${asked}
-ports_answer`,
+${stillHolds('ports_answer')}`,
     deadlineSeconds: { act: 240 },
     estimateSeconds: 2,
   });

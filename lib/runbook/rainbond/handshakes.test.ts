@@ -190,7 +190,9 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
     describe('the API of the region', () => {
       const ask = (of = regionServer) => {
         const { verify } = rainbondRegionApi(targetOf(planWith(), { entryAddress: '127.0.0.1' }));
-        return runWithKubectl(api, script(verify).replaceAll('127.0.0.1:8443', `127.0.0.1:${port(of)}`));
+        // What is refused here stays so: nothing is gained by asking again.
+        const once = script(verify).replace('wait_for 90 ', 'wait_for 0 ');
+        return runWithKubectl(api, once.replaceAll('127.0.0.1:8443', `127.0.0.1:${port(of)}`));
       };
       const region = (client: string, shown = 'region-server') => {
         api.relist('/api/v1/namespaces/rbd-system/configmaps', [

@@ -2,7 +2,7 @@ import { databaseSecret } from '@/lib/modules/database/external/traits';
 import { quote } from '@/lib/text/quote';
 import { CompileError } from '../compile-error';
 import { type Runbook, runbookSchema, type SecretSpec, type Step } from '../runbook';
-import { file, step, stepId, waitFor } from '../step';
+import { file, step, stepId, stillHolds, waitFor } from '../step';
 import { clusterSecrets, clusterStep } from './cluster-step';
 import { httpAsk } from './entry-proof';
 import { namespace } from './names';
@@ -241,7 +241,7 @@ echo "$want files of records of installations from hosts"`,
       needs: [at('console-host-records', old.host)],
       observe: `${answers}\nanswers >/dev/null || exit 1`,
       act: `${answers}\n${waitFor}\nwait_for 180 'the new console' answers`,
-      verify: `${answers}\nanswers`,
+      verify: `${answers}\n${stillHolds('answers')}`,
       estimateSeconds: 2,
     }),
     step({

@@ -1,5 +1,5 @@
 import type { Step } from '../runbook';
-import { waitFor } from '../step';
+import { stillHolds, waitFor } from '../step';
 import { clusterStep } from './cluster-step';
 import { componentsOf } from './components';
 import { componentsReady } from './components-ready';
@@ -19,7 +19,7 @@ components_ready >/dev/null 2>&1 || exit 1`,
 ${waitFor}
 wait_for 300 'all components' components_ready`,
     verify: `${ready}
-components_ready || exit 1
+${stillHolds('components_ready')}
 components`,
     deadlineSeconds: { act: 330 },
     estimateSeconds: 1,

@@ -1,5 +1,5 @@
 import type { Step } from '../runbook';
-import { stepId, waitFor } from '../step';
+import { stepId, stillHolds, waitFor } from '../step';
 import { clusterStep } from './cluster-step';
 import { namespace } from './names';
 import type { RainbondTarget } from './target';
@@ -111,7 +111,7 @@ said=$(region_api) || case $said in
 esac
 wait_for 180 'the API of the region' region_api`,
     verify: `${asked}
-region_api`,
+${stillHolds('region_api')}`,
     deadlineSeconds: { act: 210 },
     estimateSeconds: 2,
   });
