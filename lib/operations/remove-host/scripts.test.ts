@@ -100,6 +100,7 @@ describe('names in /etc/hosts', () => {
 describe('emptying a node', () => {
   /** A cluster of one file: a line for each pod on the node. The budget lets go at the third question. */
   const kubectl = `case "$*" in
+  'get node'*) echo 2026-01-01T10:00:00Z ;;
   'get pods'*) cat pods ;;
   *'get poddisruptionbudgets'*) echo 'web 0 1 1' ;;
   'create --raw'*)
@@ -110,7 +111,8 @@ describe('emptying a node', () => {
       echo "Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget." >&2
       exit 1
     fi
-    sed -i "/ $name /d" pods ;;
+    sed -i "/ $name /d" pods
+    case $name in gateway-*) echo "rbd-system $name-again Running ReplicaSet 2026-01-01T10:00:05Z" >> pods ;; esac ;;
   *'delete pod'*) echo "delete $5" >> asked; sed -i "/ $5 /d" pods; sed -i "/ $4 /d" pods ;;
 esac`;
   const drain = (pods: string, accepted: { alone?: string; forced?: string } = {}) => {
@@ -134,6 +136,12 @@ kube-system etcd-node-3 Running Node
     );
     expect(status).toBe(0);
     expect(asked).toEqual(['evict web-1', 'evict web-1', 'evict web-1']);
+  });
+
+  test('ends though a pod that tolerates the cordon comes back, but overlooks no new one without a controller', () => {
+    const gateway = 'rbd-system gateway-1 Running ReplicaSet 2026-01-01T09:00:00Z\n';
+    expect(drain(gateway)).toMatchObject({ status: 0, asked: ['evict gateway-1'] });
+    expect(drain('default late Running nobody 2026-01-01T10:30:00Z\n').stderr).toContain('default/late');
   });
 
   test('touches nothing while a pod that nothing makes again was not accepted', () => {
