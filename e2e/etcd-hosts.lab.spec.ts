@@ -87,11 +87,9 @@ async function voters(): Promise<string[]> {
 }
 
 async function installedAnew(names: string[]): Promise<void> {
-  for (const name of names) {
-    await lab.run('up', name);
-    facts = await lab.facts(6);
-    await acceptAnew(page, facts, name);
-  }
+  for (const name of names) await lab.run('up', name);
+  facts = await lab.facts(6);
+  for (const name of names) await acceptAnew(page, facts, name);
 }
 
 test('the roles are given in the editor, and the install ends with three nodes and three members beside them', async () => {
@@ -120,6 +118,7 @@ test('the cluster’s page finds nothing wrong, and a second install changes not
   for (const id of ['kubernetes-api', 'etcd-quorum'])
     await expect(page.locator(`[data-capability="${id}"]`), id).toContainText('Up');
   await picturesOf(page, 'lab-etcd-hosts', () => expect(page.locator('[data-node="node3"]')).toContainText('%'));
+  await page.setViewportSize({ width: 1440, height: 900 });
   await installed('Nothing had to be changed');
 });
 
@@ -139,7 +138,7 @@ test('all certificates have expired, and the renewal brings etcd and the API bac
   await page.goto(`${plan}/cluster`);
   await expect(page.getByText(/^etcd of node4: .*\(expired\)/)).toBeVisible();
   await open('Renew certificates…');
-  await expect(page.getByText(/^Found not Ready: node1, node2, and node3\./)).toBeVisible();
+  await expect(page.getByText(/^Found not Ready: node1, node2, node3\./)).toBeVisible();
   await page.getByRole('button', { name: 'Renew on 6 hosts' }).click();
   await ends('The certificates are renewed');
   await expect.poll(lab.nodes).toEqual(ready(planes));

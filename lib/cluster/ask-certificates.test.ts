@@ -45,6 +45,11 @@ test('each control plane has a date of its own, and keeps it while it doesn’t 
     for (const { ssh } of own) ssh.credential = 'key';
   });
   expect((await new CertificateAsker(route, existing).ask()).map(({ host }) => host)).toHaveLength(4);
+  const apart = await new CertificateAsker(
+    route,
+    samplePlan(() => {}, 'nine-hosts'),
+  ).ask();
+  expect(apart.filter(({ kind }) => kind === 'etcd')).toHaveLength(3);
   away.add(plan.hosts[1]?.internalAddress || (plan.hosts[1]?.address ?? ''));
   expect((await hosts()).toSorted()).toEqual(all);
   for (const host of plan.hosts) away.add(host.internalAddress || host.address);

@@ -26,7 +26,8 @@ export class CertificateAsker {
       // Of a cluster that was there before its kubeconfig knows the address.
       ...(onExistingCluster(plan) ? [{ kind: 'api' as const, host: '', open: () => route.toApi() }] : []),
       ...controlPlanes.map(at('api', 6443)),
-      ...etcdHostsOf(plan).map(at('etcd', 2379)),
+      // The port of its peers: that of clients is silent without a quorum, which expired certificates cost it.
+      ...etcdHostsOf(plan).map(at('etcd', 2380)),
     ];
   }
 

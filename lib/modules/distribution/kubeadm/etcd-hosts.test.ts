@@ -33,10 +33,12 @@ function run(id: string, curl: string) {
     if (path.startsWith('/run/')) put(path.slice(1), here(content.replace(/@\{secret:[^}]*\}/, 'ab'.repeat(32))));
   const log = `>> ${join(root, 'asked')}`;
   const kubeadm = `echo "kubeadm $*" | sed 's/ --config.*//' ${log}
-case "$*" in *apiserver-etcd-client*) touch ${root}/run/slipway/etcd-client/pki/apiserver-etcd-client.{crt,key} ;; esac`;
+case "$*" in *etcd-healthcheck-client*) touch ${root}/etc/kubernetes/pki/etcd/healthcheck-client.crt ;; *apiserver-etcd-client*) touch ${root}/run/slipway/etcd-client/pki/apiserver-etcd-client.{crt,key} ;; esac`;
   const programs = {
     ...{ kubeadm, systemctl: 'true', ip: 'true', sleep: 'true', timeout: 'exit 1' },
-    curl: `case "$*" in
+    // etcd answers nobody without a certificate
+    curl: `[ -e ${root}/etc/kubernetes/pki/etcd/healthcheck-client.crt ] || exit 58
+case "$*" in
 ${curl}
   *member/*|*deleterange*) echo "$*" | sed 's/.*-d \\([^ ]*\\) .*v3.\\(.*\\)/\\2 \\1/' ${log}; echo '{}' ;;
   *) exit 7 ;;
@@ -77,6 +79,7 @@ test('a host that was installed anew takes the place of its old member', () => {
 
 test('no empty etcd begins beside a cluster whose etcd is down', () => {
   const act = steps.get('etcd-member/node-4')?.act ?? '';
+  put('run/slipway/etcd-member/authority', 'ab'.repeat(32));
   const programs = { kubeadm: 'true', systemctl: 'true', curl: 'exit 7', timeout: 'true' };
   const { exitCode, said } = runWith(programs, here(act));
   expect(exitCode).toBe(1);

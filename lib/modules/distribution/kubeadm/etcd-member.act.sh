@@ -20,6 +20,12 @@ if [ -e /etc/kubernetes/kubelet.conf ]; then
 fi
 mark $begun
 
+# First: the other members answer only to one of these.
+etcd_authority /etc/kubernetes/pki/etcd $folder/authority
+for certificate in etcd-server etcd-peer etcd-healthcheck-client; do
+  kubeadm init phase certs $certificate --config $folder/kubeadm.yaml 2>&1 | uncoloured
+done
+
 # Another member that votes; nothing while there is none.
 voter=
 for peer in $peers; do
@@ -55,11 +61,7 @@ if [ ! -d "$data/member" ]; then
   empty_etcd_folder "$data"
 fi
 
-etcd_authority /etc/kubernetes/pki/etcd $folder/authority
-for phase in 'certs etcd-server' 'certs etcd-peer' 'certs etcd-healthcheck-client' 'etcd local'; do
-  # shellcheck disable=SC2086 # two words
-  kubeadm init phase $phase --config $folder/kubeadm.yaml 2>&1 | uncoloured
-done
+kubeadm init phase etcd local --config $folder/kubeadm.yaml 2>&1 | uncoloured
 mkdir -p /var/lib/kubelet
 install -m 0644 $folder/kubelet.yaml /var/lib/kubelet/config.yaml
 install -m 0644 $folder/flags.env /var/lib/kubelet/kubeadm-flags.env
