@@ -64,14 +64,17 @@ async function whole(primary: string, replica: string): Promise<void> {
   }).toPass({ timeout: 8 * 60_000, intervals: [2_000] });
 }
 
-async function shownAs(state: string): Promise<void> {
-  await page.goto(`${plan}/cluster`);
-  await expect(page.locator('[data-capability="database"]')).toContainText(state);
+/** What the cluster's page judges by, where a plan has Rainbond. */
+async function ready(count: number): Promise<void> {
+  const said = () =>
+    lab.kubectl('node3', "-n slipway-database get daemonset mysql -o 'jsonpath={.status.numberReady}'");
+  await expect.poll(said).toBe(String(count));
 }
 
 async function openSwitch(): Promise<void> {
   await page.goto(`${plan}/cluster`);
   await page.getByRole('link', { name: 'Switch MySQL…' }).click();
+  await page.waitForURL(/switch-mysql/);
 }
 
 /** To the host that the page proposes. @param gone the host that is off */
@@ -123,9 +126,12 @@ test('it is chosen in the editor and installed', async () => {
 test('the primary hands over; the plan says so, and an install changes nothing', async () => {
   await openSwitch();
   await picturesOf(page, 'lab-mysql-switch', () => expect(page.locator('main h2').first()).toBeVisible());
+  await page.setViewportSize({ width: 1440, height: 900 });
   await committing('a hand-over', () => switchTo('node2'));
   await whole('node2', 'node1');
-  await shownAs('Up');
+  await ready(2);
+  await page.goto(`${plan}/cluster`);
+  await expect(page.locator('[data-node="node1"]')).toContainText('MySQL replica');
   await expect(page.getByText('The plan was changed after it was installed')).toHaveCount(0);
   await page.goto(plan);
   await openStep(page, 'Database');
@@ -153,10 +159,10 @@ test('the replica is lost with its disk: commits wait until the primary goes on 
   await committing('the replica is lost', async (writer) => {
     await lab.run('down', 'node2');
     await expect.poll(() => stateOf('node1')).toMatch(/^holds commits back/);
-    await shownAs('Down');
+    await ready(0);
     await switchTo('node1', 'node2');
     await writer.goesOn();
-    await shownAs('1 of 2');
+    await ready(1);
   });
   await lab.run('up', 'node2');
   facts = await lab.facts(3);
@@ -209,5 +215,21 @@ test('it is backed up, and both go back to the backup', async () => {
   await startTyped(page, 'Restore MySQL…', 'lab', 'Restore lab');
   await endsWell(page, page.getByText('MySQL is as the backup had it'));
   for (const host of ['node1', 'node2']) expect(await sql(host, 'SELECT id FROM console.teams')).toBe('1\n');
+});
+
+test('made asynchronous by the next install, the primary writes on when its replica is lost', async () => {
+  await page.goto(plan);
+  await openStep(page, 'Database');
+  await page.getByRole('radio', { name: /^Asynchronous/ }).check();
+  await saved(page);
+  await review(page);
+  await install(page);
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'));
+  await committing('an asynchronous replica is lost', (writer) =>
+    withoutPower(['node1'], async () => {
+      await expect.poll(() => lab.nodes('node3').catch(String)).toContain('node1 NotReady');
+      await writer.goesOn();
+    }),
+  );
   expect(errors.filter((error) => !/WebSocket|ERR_CONNECTION|Failed to fetch|net::/.test(error))).toEqual([]);
 });

@@ -115,17 +115,21 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
       );
     case 'options':
       return (
-        <OptionList<string>
-          label={label}
-          value={String(chosen[key])}
-          disabled={readOnly}
-          onChange={(value) => set(value, false)}
-          choices={field.of.map((value) => ({
-            value,
-            name: t(`${texts}.options.${key}.${value}.name`),
-            text: t(`${texts}.options.${key}.${value}.text`),
-          }))}
-        />
+        <Field label={label}>
+          {() => (
+            <OptionList<string>
+              label={label}
+              value={String(chosen[key])}
+              disabled={readOnly}
+              onChange={(value) => set(value, false)}
+              choices={field.of.map((value) => ({
+                value,
+                name: t(`${texts}.options.${key}.${value}.name`),
+                text: t(`${texts}.options.${key}.${value}.text`),
+              }))}
+            />
+          )}
+        </Field>
       );
     case 'number':
       return (

@@ -276,6 +276,18 @@ it.each([
 });
 
 it.each([
+  ['up component', 2],
+  ['degraded component', 1],
+  ['down component', 0],
+])('a pair of MySQL is %s with %i ready', (state, ready) => {
+  const pair = samplePlan((plan) => {
+    withRainbond(plan);
+    plan.database = { kind: 'mysql-pair', replication: 'semi-synchronous' };
+  });
+  expect(of('database', { objects: answered(objects({ mysql: { ready, of: 2 } }), at) }, pair)).toBe(state);
+});
+
+it.each([
   ['up claims', { ready: 3, of: 3 }],
   ['degraded longhornHosts', { ready: 2, of: 3 }],
   ['down longhornHosts', { ready: 0, of: 3 }],

@@ -45,16 +45,22 @@ export async function prepareSwitch(planId: string, asked: Form): Promise<Prepar
 }
 
 /** What happens, what can be lost, and what becomes of the other host. */
-export function switchSections({ database }: Plan, host: PlanHost, other: PlanHost, gone: boolean): Section[] {
+function switchSections({ database }: Plan, host: PlanHost, other: PlanHost, gone: boolean): Section[] {
   const values = { host: host.name, other: other.name };
   const lines = (texts: string[]) => texts.map((text) => ({ text: `what.${text}`, values }));
   const promotes = host.roles.includes('mysql-replica');
   const waits = database.kind === 'mysql-pair' && database.replication === 'semi-synchronous';
   const happens = promotes ? [...(gone ? [] : ['handOver']), 'lead', 'plan'] : ['alone'];
-  const loses = !promotes ? ['copy'] : [...(gone ? [] : ['orderly']), waits ? 'acknowledged' : 'last', 'since'];
+  const unasked = lines([waits ? 'acknowledged' : 'last', 'since']);
+  const loses = !promotes ? lines(['copy']) : gone ? unasked : [{ text: 'what.orderly', values, below: unasked }];
+  const [primary, replica] = promotes ? [other, host] : [host, other];
   return [
+    {
+      title: { text: 'now' },
+      lines: [{ text: 'what.roles', values: { primary: primary.name, replica: replica.name } }],
+    },
     { title: { text: 'happens' }, lines: lines(happens), inOrder: true },
-    { title: { text: 'loses' }, lines: lines(loses) },
+    { title: { text: 'loses' }, lines: loses },
     { title: { text: 'afterwards' }, lines: lines(['returns', ...(promotes ? ['setAside', 'back'] : [])]) },
   ];
 }

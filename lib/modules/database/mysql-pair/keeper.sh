@@ -120,8 +120,8 @@ round() {
   if [ "$open" = 1 ] && [ $leads = 0 ]; then
     mark primary 0
     tell "stops: $peer has taken over"
-    # Clients go first: one whose commit waits for the replica must not be told that it is done.
-    mine 'SET GLOBAL offline_mode = ON; SHUTDOWN'
+    # Clients go first: one whose commit waits for the replica must not be told that it is done. Then the waiting ends, which would hold the stop up.
+    mine 'SET GLOBAL offline_mode = ON; SET GLOBAL rpl_semi_sync_source_enabled = OFF; SHUTDOWN'
   elif [ -e $folder/order ]; then
     local order why age=$(($(date +%s) - $(stat -c %Y $folder/order)))
     order=$(cat $folder/order)

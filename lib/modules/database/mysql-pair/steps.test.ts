@@ -93,7 +93,7 @@ esac`;
     const other = { open: 1, term: 6, writer: 'B' } as const;
     expect(round({ own: { open: 1, term: 5, writer: 'A' }, other })).toMatchObject({
       primary: false,
-      did: 'SET GLOBAL offline_mode = ON; SHUTDOWN',
+      did: 'SET GLOBAL offline_mode = ON; SET GLOBAL rpl_semi_sync_source_enabled = OFF; SHUTDOWN',
     });
   });
 
