@@ -38,7 +38,7 @@ test('managed services bring their ports', () => {
     (hosts[0] as PlanHost).roles = ['nfs-primary', 'mysql-replica'];
     (hosts[1] as PlanHost).roles = ['worker'];
   });
-  expect(numbers(plan, 0)).toEqual([2049, 3306]);
+  expect(numbers(plan, 0)).toEqual([2049, 3306, 3380]);
 });
 
 test('flanneld’s health port is asked for with flannel only', () => {
