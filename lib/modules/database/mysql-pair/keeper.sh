@@ -21,14 +21,18 @@ tell() {
   echo "$told"
   echo "$told" > $folder/state.new && mv $folder/state.new $folder/state
 }
+# Neither is true without an answer: nothing is given up for that.
 holds() { [ "$(mine "SELECT $1")" = 1 ]; }
+fails() { [ "$(mine "SELECT $1")" = 0 ]; }
+# STATEMENTS SECONDS with a password, which lists of processes must not show
+quietly() { printf '%s\n' "$1" | timeout "$2" mysql --no-defaults -S /run/mysqld/mysqld.sock -u root; }
 lacks_nothing() { holds "GTID_SUBSET('$their_set', '$set')"; }
 # WRITER ALONE. By the clock too: of two orders given while the hosts were apart, the later one counts.
 decide() { echo "REPLACE INTO mysql.slipway_pair VALUES (1, GREATEST($term + 1, ${their_term:-0} + 1, UNIX_TIMESTAMP()), '$1', $2)"; }
 
 # What it has received may have been acknowledged: it is applied before anybody writes.
 leave_source() {
-  ! holds 'COUNT(*) FROM performance_schema.replication_connection_configuration' && return
+  ! fails 'COUNT(*) FROM performance_schema.replication_connection_configuration' || return 0
   [ "$(mine "STOP REPLICA IO_THREAD; START REPLICA SQL_THREAD; SET @all = $received; SELECT WAIT_FOR_EXECUTED_GTID_SET(@all, 600)" 630)" = 0 ] &&
     mine 'STOP REPLICA; RESET REPLICA ALL'
 }
@@ -56,7 +60,9 @@ follow() {
   if [ "$their_term" = 0 ] && [ "$term" = 0 ]; then tell 'new like the other one'; return; fi
   if [ "$their_term" -lt "$term" ]; then tell "reads only, and $peer is behind"; return; fi
   # Without the other's own: a replica may apply one in the moment before its source has committed it.
-  if [ "$their_term" -gt "$term" ] && ! holds "GTID_SUBSET('$set', '$their_set,$them:1-9223372036854775806')"; then
+  local contained=1
+  [ "$their_term" = "$term" ] || contained=$(mine "SELECT GTID_SUBSET('$set', '$their_set,$them:1-9223372036854775806')") || return
+  if [ "$contained" = 0 ]; then
     tell "diverged from $peer: its data are kept in set-aside, and it begins anew"
     touch $folder/diverged
     mine SHUTDOWN
@@ -65,18 +71,18 @@ follow() {
   if [ "$follows" = 0 ]; then
     local purged
     purged=$(ask "$peer" "SELECT REPLACE(@@gtid_purged, '\n', '')") || return
-    if ! holds "GTID_SUBSET('$purged', '$set')"; then
+    if fails "GTID_SUBSET('$purged', '$set')"; then
       tell "copies all data of $peer, whose logs no longer reach back"
       # It ends the server, whose container starts again.
-      mine "STOP REPLICA; SET GLOBAL super_read_only = OFF, clone_valid_donor_list = '$peer:$MYSQL_PORT';
+      quietly "STOP REPLICA; SET GLOBAL super_read_only = OFF, clone_valid_donor_list = '$peer:$MYSQL_PORT';
         CLONE INSTANCE FROM replication@'$peer':$MYSQL_PORT IDENTIFIED BY '${REPLICATION_PASSWORD:0:32}' REQUIRE SSL" 86400
       mine 'SET GLOBAL super_read_only = ON'
       return
     fi
     # Only for another source: a change drops what was received and is not applied yet.
-    holds "COUNT(*) FROM performance_schema.replication_connection_configuration WHERE host = '$peer'" ||
-      mine "STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST = '$peer', SOURCE_PORT = $MYSQL_PORT, $login, SOURCE_SSL = 1, SOURCE_AUTO_POSITION = 1,
-        SOURCE_CONNECT_RETRY = 2, SOURCE_RETRY_COUNT = 0, SOURCE_HEARTBEAT_PERIOD = 2"
+    ! fails "COUNT(*) FROM performance_schema.replication_connection_configuration WHERE host = '$peer'" ||
+      quietly "STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST = '$peer', SOURCE_PORT = $MYSQL_PORT, $login, SOURCE_SSL = 1, SOURCE_AUTO_POSITION = 1,
+        SOURCE_CONNECT_RETRY = 2, SOURCE_RETRY_COUNT = 0, SOURCE_HEARTBEAT_PERIOD = 2" 20
     tell "connects to $peer $(mine "SELECT last_error_message FROM performance_schema.replication_connection_status UNION
       SELECT last_error_message FROM performance_schema.replication_applier_status_by_coordinator")"
     mine 'SET GLOBAL rpl_semi_sync_source_enabled = OFF; START REPLICA'

@@ -34,7 +34,7 @@ describe('the keeper', () => {
   afterEach(() => rmSync(root, { recursive: true }));
 
   type Server = { open?: 1; term: number; writer: 'A' | 'B' | '-'; alone?: 1; follows?: 1 };
-  type Round = { own: Server; other: Server | null; order?: string; orderedAt?: number; sameData?: boolean };
+  type Round = { own: Server; other: Server | null; order?: string; orderedAt?: number; sameData?: boolean | null };
 
   /** One round on server A. A stand-in answers for MySQL: what its statements do is proved in `e2e/mysql-pair.lab.spec.ts`. */
   function round({ own, other, order, orderedAt, sameData = true }: Round) {
@@ -47,7 +47,7 @@ describe('the keeper', () => {
     const mysql = `case "$*" in
   *' -h '*@@server_uuid*) ${other ? row('B', other) : 'exit 1'} ;;
   *@@server_uuid*) ${row('A', own)} ;;
-  *GTID_SUBSET*) echo ${Number(sameData)} ;;
+  *GTID_SUBSET*) ${sameData === null ? 'exit 1' : `echo ${Number(sameData)}`} ;;
   *'-e SELECT'*) echo 0 ;;
   *) echo "\${*: -1}" >> ${file('did')} ;;
 esac`;
@@ -102,6 +102,11 @@ esac`;
     expect(round({ own: { ...own, follows: 1 }, other: { open: 1, ...own }, sameData: false }).diverged).toBe(false);
     rmSync(join(root, 'slept'), { recursive: true });
     expect(round({ own, other: { open: 1, term: 6, writer: 'B' }, sameData: false }).diverged).toBe(true);
+  });
+
+  test('nothing is set aside or copied over because MySQL gave no answer', () => {
+    const other = { open: 1, term: 6, writer: 'B' } as const;
+    expect(round({ own: { term: 5, writer: 'A' }, other, sameData: null })).toMatchObject({ diverged: false, did: '' });
   });
 
   test('a replica never takes over by itself, also when the primary comes back empty', () => {
