@@ -93,7 +93,7 @@ test('the keyboard alone selects, gives a role, moves, renames and removes', asy
 
   await page.keyboard.press('m');
   const menu = page.getByRole('menu', { name: 'Menu of node-2' });
-  await menu.getByRole('menuitemcheckbox', { name: 'MySQL' }).press('Enter');
+  await menu.getByRole('menuitemcheckbox', { name: 'MySQL', exact: true }).press('Enter');
   await expect(said()).toContainText('MySQL given to node-2');
   await menu.getByRole('menuitemradio', { name: 'Rack A', exact: true }).press('Enter');
   await expect(card('domain:A')).toContainText('1 host');
