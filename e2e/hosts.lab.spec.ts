@@ -126,10 +126,13 @@ test('a failed script names its command, and the first attempt stays beside the 
   await expect(page.getByText('Failing command')).toBeVisible();
   await expect(page.getByText(/tar /).first()).toBeVisible();
   await lab.ssh('node1', 'rm -rf /usr/local/bin/ctr');
+  // While other steps go on, the card with the button moves.
+  await expect(page.getByRole('button', { name: 'Cancel run' })).toBeHidden();
   await page
     .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on node1)$/ })
     .first()
     .click();
+  await expect(page.getByText('Failing command')).toBeHidden();
   await expect(page.getByText(/attempt [23]/).first()).toBeVisible();
   await expect(page.getByLabel(/, attempt 1 failed after /).first()).toBeAttached();
 });
