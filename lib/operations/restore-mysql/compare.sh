@@ -1,12 +1,13 @@
 #!/bin/bash
 # Every member has the same rows in every table.
-: "${members?how many servers there are: two are a pair}"
+: "${members?how many servers there are}"
+: "${kind?mysql-group or mysql-pair}"
 : "${sums?what runs beside each}"
 . lib/modules/database/mysql.sh
 
 # POD: it has what was loaded, or is in a group, where it waits for that by itself
 in_step() {
-  if [ "$members" != 2 ]; then
+  if [ "$kind" = mysql-group ]; then
     [ "$(sql "$1" <<< "SELECT COUNT(*) FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid AND member_state = 'ONLINE'")" = 1 ]
   else
     [ "$(sql "$1" <<< "SELECT WAIT_FOR_EXECUTED_GTID_SET('$(sql "$(primary)" <<< "SELECT REPLACE(@@gtid_executed, '\n', '')")', 1800)")" = 0 ]
@@ -27,6 +28,9 @@ for pod in $(pods); do
   compared=$((compared + 1))
   echo "MySQL of $node: $(grep -c . <<< "$found") tables"
 done
-[ $compared -ge $(((members + 1) / 2)) ] || { echo "Only $compared of $members members are in the group" >&2; exit 1; }
+# the primary of a pair goes on alone
+needed=1
+[ "$kind" != mysql-group ] || needed=$((members / 2 + 1))
+[ $compared -ge $needed ] || { echo "Only $compared of $members members are in the group" >&2; exit 1; }
 [ $compared = "$members" ] || echo "$((members - compared)) of $members members are away: they follow when they are back"
 echo "The rows are the same on $compared members"

@@ -74,7 +74,11 @@ echo 'The backup is whole; nothing is stopped yet'`,
   then('restore-mysql-load', restore, {
     ...loaded,
     act: script('load', { ...toLoad, id: snapshot.id, statements: script('statements') }),
-    verify: script('compare', { members: serversOf(target.plan, 'database').length, sums: script('sums') }),
+    verify: script('compare', {
+      members: serversOf(target.plan, 'database').length,
+      kind: target.plan.database.kind,
+      sums: script('sums'),
+    }),
     deadlineSeconds: { act: 12 * 3600, verify: 3600 },
     estimateSeconds: 30,
   });
