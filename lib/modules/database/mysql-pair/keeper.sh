@@ -132,7 +132,7 @@ round() {
     local order why age=$(($(date +%s) - $(stat -c %Y $folder/order)))
     order=$(cat $folder/order)
     rm -f $folder/order
-    # one that nobody waits for any more was given in another situation
+    # a stale order was given in another situation
     [ $age -lt 60 ] || return
     if why=$(obey "$order"); then echo obeyed; else echo "${why:-MySQL did not answer in time}"; fi > $folder/answer.new
     mv $folder/answer.new $folder/answer

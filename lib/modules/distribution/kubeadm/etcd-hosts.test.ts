@@ -36,7 +36,7 @@ function run(id: string, curl: string) {
 case "$*" in *etcd-healthcheck-client*) touch ${root}/etc/kubernetes/pki/etcd/healthcheck-client.crt ;; *apiserver-etcd-client*) touch ${root}/run/slipway/etcd-client/pki/apiserver-etcd-client.{crt,key} ;; esac`;
   const programs = {
     ...{ kubeadm, systemctl: 'true', ip: 'true', sleep: 'true', timeout: 'exit 1' },
-    // etcd answers nobody without a certificate
+    // etcd refuses clients without a certificate
     curl: `[ -e ${root}/etc/kubernetes/pki/etcd/healthcheck-client.crt ] || exit 58
 case "$*" in
 ${curl}
