@@ -1,8 +1,9 @@
+import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { attemptsOf } from './attempt-row';
 import { fakeRunbook } from './fake-runbook';
-import { HostFailure } from './hosts-port';
+import { HostFailure, strictly } from './hosts-port';
 import { askCancel } from './run-requests';
 import { TestRun } from './testing';
 
@@ -61,6 +62,13 @@ describe('drive', () => {
     const linked = (await run.lines()).find((line) => line.seq === error?.seq);
     expect(linked?.text).toBe('Reading package lists');
     expect(await run.states()).toMatchObject({ 'after#1': 'waiting', 'free#1': 'succeeded' });
+  });
+
+  it('lets every command of a proof count, not only its last', async () => {
+    const run = await newRun().create(fakeRunbook([{ id: 'a' }]));
+    await run.drive();
+    expect([...run.hosts.strict]).toEqual(['verify a']);
+    expect(spawnSync('bash', ['-c', strictly("false | cat\necho 'All is well'")]).status).toBe(1);
   });
 
   it('names a pipeline whole, of which the shell knows the last command only', async () => {

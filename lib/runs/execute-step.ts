@@ -109,6 +109,7 @@ async function verifyStep(context: StepContext): Promise<void> {
   const end = await context.patiently(async () => {
     const sink = outputSink(context);
     const ended = await drive.hosts.script(step.host, step.verify, {
+      strict: true,
       deadlineMs: step.deadlineSeconds.verify * 1000,
       signal: context.signal,
       onOutput: sink.chunk,

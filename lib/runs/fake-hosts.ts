@@ -38,6 +38,8 @@ export class FakeHosts {
   /** How often each act's script really ran, by step id. */
   readonly ran = new Map<string, number>();
   readonly scriptRuns = new Map<string, number>();
+  /** Scripts that were to run strictly. */
+  readonly strict = new Set<string>();
   readonly uploads: { host: string; artifact: string }[] = [];
   readonly cleaned: string[] = [];
   readonly stopped: string[] = [];
@@ -58,7 +60,8 @@ export class FakeHosts {
       if (this.away.has(host)) throw new HostFailure('unreachable', true, `${host} is away`);
     };
     return {
-      script: async (host, script, { signal, onOutput }): Promise<ScriptEnd> => {
+      script: async (host, script, { signal, onOutput, strict }): Promise<ScriptEnd> => {
+        if (strict) this.strict.add(script);
         await meet('script', host, script, signal);
         const count = (this.scriptRuns.get(script) ?? 0) + 1;
         this.scriptRuns.set(script, count);

@@ -31,12 +31,15 @@ export type ActEnd =
 
 export type ScriptEnd = { kind: 'exited'; exitCode: number; stdout: string; stderr: string } | { kind: 'deadline' };
 
+/** As an act runs, and every script of an exported runbook. Otherwise only the last command counts. */
+export const strictly = (script: string): string => `set -Eeuo pipefail\n${script}`;
+
 export type RunHosts = {
-  /** Runs a script to its end over the connection; ended by a lost connection. `onOutput` sees both streams. */
+  /** Runs a script to its end over the connection; ended by a lost connection. `onOutput` sees both streams. `strict`: see `strictly`. */
   script(
     host: string,
     script: string,
-    options: { deadlineMs: number; signal: AbortSignal; onOutput?: (chunk: Buffer) => void },
+    options: { deadlineMs: number; signal: AbortSignal; onOutput?: (chunk: Buffer) => void; strict?: true },
   ): Promise<ScriptEnd>;
   /** Runs a script to its end and hands over what it prints; the next chunk is only read when `onData` has resolved. */
   read(

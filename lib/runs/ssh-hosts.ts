@@ -8,7 +8,7 @@ import { uploadMany } from '@/lib/hosts/upload-many';
 import { migratePlan } from '@/lib/plan/migrate-plan';
 import type { Upload } from '@/lib/runbook/runbook';
 import { pool } from '@/lib/store/pool';
-import { HostFailure, type OpenHosts, type ScriptEnd } from './hosts-port';
+import { HostFailure, type OpenHosts, type ScriptEnd, strictly } from './hosts-port';
 
 /** The hosts of a run's plan revision, over SSH. Connections are made when first wanted, and shared by all steps. */
 export const openSshHosts: OpenHosts = async ({ planId, planRevision }) => {
@@ -29,10 +29,15 @@ export const openSshHosts: OpenHosts = async ({ planId, planRevision }) => {
     translated(() => hosts.use(host, work, { signal, connectWithinMs: 0 }));
 
   return {
-    script: (host, script, { deadlineMs, signal, onOutput }) =>
+    script: (host, script, { deadlineMs, signal, onOutput, strict }) =>
       ended(() =>
         use(host, signal, (connection) =>
-          connection.run(script, { deadlineMs, signal, onStdout: onOutput, onStderr: onOutput }),
+          connection.run(strict ? strictly(script) : script, {
+            deadlineMs,
+            signal,
+            onStdout: onOutput,
+            onStderr: onOutput,
+          }),
         ),
       ),
     read: (host, script, { deadlineMs, signal, onData }) =>

@@ -19,7 +19,7 @@ export function renewEtcdHosts(plan: Plan, phase: string, needs: string[]): Step
     const member = members.includes(host);
     const own = placeOf(host);
     const asked = member ? [own] : etcdHosts;
-    const served = `${scriptFile('lib/operations/renew-certificates/in-use.sh')}\nin_use ${own.address}\n`;
+    const served = `${scriptFile('lib/operations/renew-certificates/in-use.sh')}\nwait_for 10 'the new certificate' in_use ${own.address}\n`;
     return step({
       ...{ action: 'renew-etcd', host: host.name, phase, needs },
       files: [etcdConfig({ plan, etcdHosts }, own, folder, `${folder}/pki`), authority(folder)],

@@ -122,7 +122,8 @@ etcd_votes ${member}`,
           addresses: planes.map(internalAddressOf).join(' '),
           lost: apart ? '' : lost.map(({ name }) => name).join(' '),
         }),
-        verify: `kubectl get --raw /readyz > /dev/null
+        verify: `${waitFor}
+wait_for 90 'the API' kubectl get --raw /readyz
 echo 'The cluster writes and reads'`,
         deadlineSeconds: { act: 600 },
         estimateSeconds: 15,

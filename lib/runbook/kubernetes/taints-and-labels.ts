@@ -2,7 +2,7 @@ import { quote } from '@/lib/text/quote';
 import type { Context, Target } from '../context';
 import { after } from '../milestones';
 import type { Step } from '../runbook';
-import { step } from '../step';
+import { step, stillHolds } from '../step';
 
 /** A control plane that is not a worker keeps ordinary pods away; `[]` (not absent) means no taint at all. */
 export const controlPlaneTaint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
@@ -72,7 +72,7 @@ command -v kubectl >/dev/null || exit 1
 as_wanted >/dev/null || exit 1`,
     act: commands.length > 0 ? commands.join('\n') : "echo 'No role asks for a taint or a label'",
     verify: `${check}
-as_wanted >&2
+${stillHolds('as_wanted')}
 echo 'Taints and labels are as the roles want them'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,

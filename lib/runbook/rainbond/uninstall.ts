@@ -74,7 +74,8 @@ echo 'Claims in ${namespace}, with their data where the volume is not kept:'
 kubectl -n ${namespace} get persistentvolumeclaims -o 'go-template={{range .items}}  {{.metadata.name}} {{.spec.resources.requests.storage}} {{.spec.storageClassName}} {{.spec.volumeName}}{{"\\n"}}{{end}}'
 echo 'Pods:'
 kubectl -n ${namespace} get pods -o name | sed 's/^/  /'`,
-    verify: `kubectl get --raw /readyz >/dev/null
+    verify: `${waitFor}
+wait_for 60 'the API' kubectl get --raw /readyz
 echo 'Everything that will be deleted is in the log above'`,
     // It only reads, and an API that has just lost a host answers slowly.
     deadlineSeconds: { act: 300 },

@@ -91,8 +91,7 @@ ${apiReady}
 ${waitFor}
 wait_for 120 'the vote of the etcd member of ${host.name}' etcd_votes ${host.address}
 wait_for 180 'the API server of ${host.name}' api_ready ${own}
-etcd_votes ${host.address}
-api_ready ${own}`,
+echo 'The etcd member of ${host.name} votes, and its API server is ready'`,
     deadlineSeconds: { act: 600, verify: 320 },
     estimateSeconds: 12,
   });

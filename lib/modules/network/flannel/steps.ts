@@ -101,7 +101,7 @@ on_first() {
   ready=$(kubectl -n kube-flannel get pods -l app=flannel --field-selector status.phase=Running,spec.nodeName=${quote(first.name)} -o 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}' 2>&1)
   [ "$ready" = True ] || { echo "flannel on ${first.name} is not ready (\${ready:-no pod yet})"; return 1; }
 }
-applied
+wait_for 25 'the manifest of flannel' applied
 wait_for 150 'flannel on ${first.name}' on_first
 echo 'flannel is ready on ${first.name}'`,
     deadlineSeconds: { act: 120, verify: 180 },
