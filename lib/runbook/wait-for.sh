@@ -8,15 +8,16 @@ under_pressure() {
     sed -n 's/ Ready=True//; /Pressure=True/p' || true
 }
 wait_for() {
-  local seconds=$1 what=$2 until=$((SECONDS + $1)) state said=
+  # COMMAND sees these in the place of its own variables, hence the names
+  local wait_seconds=$1 wait_what=$2 wait_until=$((SECONDS + $1)) wait_state wait_said=
   shift 2
-  while ! state=$("$@" 2>&1); do
-    if [ "$SECONDS" -ge "$until" ]; then
-      echo "Waited $seconds s for $what; last seen: $(printf %s "$state" | tail -n 3)" >&2
+  while ! wait_state=$("$@" 2>&1); do
+    if [ "$SECONDS" -ge "$wait_until" ]; then
+      echo "Waited $wait_seconds s for $wait_what; last seen: $(printf %s "$wait_state" | tail -n 3)" >&2
       under_pressure >&2
       return 1
     fi
-    if [ "$state" != "$said" ] && [ -n "$state" ]; then printf 'Waiting for %s: %s\n' "$what" "$(printf %s "$state" | tail -n 1)"; said=$state; fi
-    if [ $((until - SECONDS)) -gt $((seconds - 5)) ]; then sleep 0.3; else sleep 1; fi
+    if [ "$wait_state" != "$wait_said" ] && [ -n "$wait_state" ]; then printf 'Waiting for %s: %s\n' "$wait_what" "$(printf %s "$wait_state" | tail -n 1)"; wait_said=$wait_state; fi
+    if [ $((wait_until - SECONDS)) -gt $((wait_seconds - 5)) ]; then sleep 0.3; else sleep 1; fi
   done
 }

@@ -32,3 +32,8 @@ it('needs no kubectl', () => {
   const said = execFileSync('env', [...bash, script], { encoding: 'utf8' });
   expect(said).toMatch(/^Waited 0 s for a file; last seen: .*\/missing.*\nended with 1\n$/);
 });
+
+it('hides no variable of the script from its command', () => {
+  const own = 'state=a seconds=b what=c until=d said=e\nsees() { [ "$state$seconds$what$until$said" = abcde ]; }';
+  expect(run(`${own}\nwait_for 0 them sees`).status).toBe(0);
+});
