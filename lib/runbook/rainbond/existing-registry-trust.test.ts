@@ -11,7 +11,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function readWith(configuration: string): { status: number | null; after: string; out: string } {
   const file = path.join(folder, 'config.toml');
   writeFileSync(file, configuration);
-  const script = `set -Eeuo pipefail\nsystemctl() { echo "$@"; }\n${readRegistries(file)}\nread_registries`;
+  const script = `set -Eeuo pipefail\nsystemctl() { echo "$@"; }\ncontainerd() { ! grep -q broken "$2"; }\n${readRegistries(file)}\nread_registries`;
   const { status, stdout, stderr } = spawnSync('bash', ['-c', script], { encoding: 'utf8' });
   return { status, after: readFileSync(file, 'utf8'), out: stdout + stderr };
 }
@@ -24,6 +24,20 @@ test.each([['""'], ["''"]])(
     expect({ status, after }).toEqual({ status: 0, after: `${section}  config_path = "/etc/containerd/certs.d"\n` });
     expect(out).toContain('restart containerd');
   },
+);
+
+const line = 'config_path = "/etc/containerd/certs.d"\n';
+test.each([
+  ['version = 2\n', `version = 2\n${section}${line}`],
+  ['version = 3', `version = 3\n[plugins."io.containerd.cri.v1.images".registry]\n${line}`],
+  [`version = 2\n${section}[metrics]\n`, `version = 2\n${section}${line}[metrics]\n`],
+])('a short configuration that was written by hand gets the setting: %j', (before, after) => {
+  expect(readWith(before)).toMatchObject({ status: 0, after });
+});
+
+test.each(['', `${section}config_path = "/srv/registries"\n`, 'version = 3\nbroken\n'])(
+  'one without a version, with another folder, or that containerd would refuse stays: %j',
+  (before) => expect(readWith(before)).toMatchObject({ status: 1, after: before }),
 );
 
 test('one that knows the folder is left as it is', () => {

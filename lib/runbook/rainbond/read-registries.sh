@@ -1,0 +1,38 @@
+#!/bin/bash
+# `read_registries` lets containerd look into the usual folder, where its configuration names none. Mirrors in that configuration exclude a
+# folder: containerd would not start its CRI plugin with both, so that they are left to their owner.
+: "${file?the configuration of containerd}"
+usual=/etc/containerd/certs.d
+
+reads_registries() { grep -Eq "^ *config_path *= *.*$usual" "$file" 2> /dev/null; }
+with_folder() { # prints the configuration with the folder; fails for one that is its owner's to change
+  local table='^ *\[plugins\..io\.containerd\.(grpc\.v1\.cri|cri\.v1\.images).\.registry\]' line="config_path = \"$usual\"" plugin
+  [ -f "$file" ] && ! grep -Eq '^ *\[.*registry\.(mirrors|configs)\.' "$file" || return 1
+  if grep -Eq "^ *config_path *= *(\"\"|'') *$" "$file"; then
+    sed -E "s#^( *)config_path *= *(\"\"|'') *\$#\1$line#" "$file"
+  elif grep -Eq '^ *config_path *=' "$file"; then
+    return 1
+  elif grep -Eq "$table" "$file"; then
+    sed -E "/$table/a $line" "$file"
+  else
+    case $(sed -nE 's/^version *= *([0-9]+).*/\1/p' "$file") in
+      '' | 1) return 1 ;;
+      2) plugin=grpc.v1.cri ;;
+      *) plugin=cri.v1.images ;;
+    esac
+    printf '%s\n[plugins."io.containerd.%s".registry]\n%s\n' "$(cat "$file")" $plugin "$line"
+  fi
+}
+read_registries() {
+  reads_registries && return 0
+  if ! with_folder > "$file.new" || ! containerd --config "$file.new" config dump > /dev/null 2>&1; then
+    rm -f "$file.new"
+    echo "containerd looks for registries in no folder: set config_path = \"$usual\" below its plugin's registry in $file, move mirrors of that file there, and restart containerd" >&2
+    return 1
+  fi
+  cp -p "$file" "$file.before-slipway"
+  cat "$file.new" > "$file"
+  rm "$file.new"
+  echo "containerd restarts to look for registries in $usual; containers go on"
+  systemctl restart containerd
+}
