@@ -62,8 +62,9 @@ test('nesting is limited, however deep it goes', () => {
   expect(errors(`${'['.repeat(64)}${']'.repeat(64)}`)).toEqual([]);
   // What the parser says here depends on its stack; that it is an answer does not.
   expect(errors(`${'['.repeat(50_000)}${']'.repeat(50_000)}`)).not.toEqual([]);
-  const block = Array.from({ length: 1000 }, (_, level) => `${' '.repeat(level)}a:`).join('\n');
-  expect(errors(block)).toEqual(['tooDeep 65:65 65']);
+  const block = (length: number) => Array.from({ length }, (_, level) => `${' '.repeat(level)}a:`).join('\n');
+  expect(errors(block(200))).toEqual(['tooDeep 65:65 65']);
+  expect(errors(block(1000))).toEqual([expect.stringMatching(/^tooDeep /)]);
 });
 
 test('a long map is read, and a flood of errors is cut', () => {

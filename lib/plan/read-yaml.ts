@@ -53,6 +53,8 @@ export function readYaml(written: string): YamlReading {
   try {
     // Unique keys are looked at below: the parser compares each with each, which takes minutes for a long map.
     document = parseDocument(text, { lineCounter: lines, merge: true, uniqueKeys: false });
+    // Where the parser has caught that itself.
+    if (document.errors.some(({ code }) => code === 'RESOURCE_EXHAUSTION')) throw new RangeError('the stack is full');
     const errors = document.errors.slice(0, textLimits.errors).map(
       ({ code, pos, message }): DocumentError => ({
         code: code === 'MULTIPLE_DOCS' ? 'severalDocuments' : 'syntax',
