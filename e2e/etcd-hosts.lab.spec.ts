@@ -3,6 +3,8 @@ import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
 import {
   acceptAnew,
+  acceptRisk,
+  addHost,
   artifacts,
   createOwner,
   install,
@@ -11,6 +13,7 @@ import {
   planForLab,
   review,
   saved,
+  setRoles,
 } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
@@ -96,15 +99,11 @@ test('the roles are given in the editor, and the install ends with three nodes a
   await planForLab(page, facts);
   plan = planAddress(page);
   await openStep(page, 'Hosts');
-  for (const role of ['control plane', 'worker', 'gateway', 'build', 'etcd'])
-    for (const name of [...planes, ...members]) {
-      const button = page
-        .getByRole('group', { name: `Roles of ${name}` })
-        .getByRole('button', { name: role, exact: true });
-      const wanted = String(members.includes(name) === (role === 'etcd'));
-      if ((await button.getAttribute('aria-pressed')) !== wanted) await button.click();
-      await expect(button).toHaveAttribute('aria-pressed', wanted);
-    }
+  const ofNodes = ['control plane', 'worker', 'gateway', 'build'];
+  await setRoles(
+    page,
+    Object.fromEntries(facts.hosts.map(({ name }) => [name, members.includes(name) ? ['etcd'] : ofNodes])),
+  );
   await saved(page);
   await expect(page.getByText(/blocking finding/)).toHaveCount(0);
   await installed('Kubernetes runs on 3 nodes');
@@ -130,6 +129,35 @@ test('a host of etcd that is lost with its disk is replaced while the API goes o
     await installed('Kubernetes runs on 3 nodes');
   });
   expect(await voters()).toEqual(members);
+});
+
+test('a fourth host of etcd joins and another leaves; the API servers follow, and the API goes on', async () => {
+  const asked = async () => {
+    const flags = await Promise.all(planes.map((name) => lab.ssh(name, 'pgrep -a kube-apiserver')));
+    const noted = await lab.kubectl('node1', '-n kube-system get configmap kubeadm-config -o yaml');
+    const lastBytes = (text: string) => [...new Set(text.match(/\d+(?=:2379)/g))].join(' ');
+    return new Set([...flags, noted].map(lastBytes));
+  };
+  await lab.run('up', 'node7');
+  await addHost(page, 'node7', facts.vip.replace(/\d+$/, '17'), ['etcd']);
+  await acceptRisk(page, '4 etcd members: an even number', 'only until another one has left');
+  await reviewRemoval(page, plan, 'node3');
+  await whileWriting(page, await kubeconfig(), 'a host of etcd joins', () => installed('Kubernetes runs on 3 nodes'));
+  expect(await asked()).toEqual(new Set(['14 15 16 17']));
+  await reviewRemoval(page, plan, 'node7');
+  await picturesOf(page, 'lab-remove-etcd-host', () =>
+    expect(page.getByText(/^The API servers stop asking|^各 API/)).toBeVisible(),
+  );
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await reviewRemoval(page, plan, 'node7');
+  await whileWriting(page, await kubeconfig(), 'a host of etcd leaves', async () => {
+    await startRemoval(page, 'lab', 'node7');
+    await ends('node7 has left the cluster');
+  });
+  expect(await asked()).toEqual(new Set(['14 15 16']));
+  expect(await voters()).toEqual(members);
+  expect(await lab.ssh('node7', 'pgrep -cx etcd || true; ls /var/lib/etcd')).toBe('0\n');
+  await lab.run('down', 'node7');
 });
 
 test('all certificates have expired, and the renewal brings etcd and the API back', async () => {

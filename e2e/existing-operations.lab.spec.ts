@@ -40,6 +40,31 @@ let facts: LabFacts;
 let running: RunningConsole;
 let page: Page;
 
+/** With etcd as a service of the first host, as KubeKey and Kubespray have it. */
+const foreignEtcd = process.env.SLIPWAY_E2E_ETCD === 'service';
+
+/** The same data and certificates, in places and at a port of which kubeadm knows nothing. */
+async function makeEtcdAService(address: string): Promise<void> {
+  await lab.ssh(
+    'node1',
+    `set -e; cd /etc/kubernetes; export KUBECONFIG=$PWD/admin.conf; ssl=/etc/ssl/etcd url=https://${address}:12379
+     kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}' |
+       sed "/^  local:/d; s|^    dataDir: .*|  external: {endpoints: ['$url'], caFile: $ssl/ca.crt, certFile: $ssl/apiserver-etcd-client.crt, keyFile: $ssl/apiserver-etcd-client.key}|" > /tmp/notes
+     kubectl -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/tmp/notes --dry-run=client -o yaml | kubectl replace -f -
+     cp -L /proc/$(pidof etcd)/exe /usr/bin/etcd
+     flags=$(tr '\\0' '\\n' < /proc/$(pidof etcd)/cmdline | tail -n +2 | sed "s|$PWD/pki/etcd|$ssl|; s|:2379|:12379|g" | paste -sd' ')
+     rm manifests/etcd.yaml; pkill -x etcd; while pidof etcd; do sleep 1; done
+     mv pki/etcd $ssl; mv pki/apiserver-etcd-client.* $ssl/
+     printf '[Service]\\nExecStart=/usr/bin/etcd %s\\nRestart=always\\n[Install]\\nWantedBy=multi-user.target\\n' "$flags" > /etc/systemd/system/etcd.service
+     systemctl enable --now etcd
+     sed "s|$PWD/pki/etcd/|$ssl/|; s|$PWD/pki/apiserver-etcd|$ssl/apiserver-etcd|; s|--etcd-servers=.*|--etcd-servers=$url|" manifests/kube-apiserver.yaml |
+       sed "s|^  volumes:|&\\n  - {name: etcd, hostPath: {path: $ssl}}|; s|^    volumeMounts:|&\\n    - {name: etcd, mountPath: $ssl}|" > api.yaml
+     mv api.yaml manifests/kube-apiserver.yaml; pkill -KILL kube-apiserver || true`,
+  );
+  const pods = () => lab.kubectl('node1', '-n kube-system get pods -l tier=control-plane --no-headers').catch(String);
+  await expect.poll(pods, { timeout: 5 * 60_000 }).toMatch(/^(kube-\S+ +1\/1 .*\n){3}$/);
+}
+
 test.beforeAll(async ({ browser }) => {
   await lab.run('bundle', 'standin');
   facts = await lab.fresh(4);
@@ -51,6 +76,7 @@ test.beforeAll(async ({ browser }) => {
      sed -i 's|/usr/local/bin/|/usr/bin/|' /etc/systemd/system/kubelet.service{,.d/*}
      systemctl daemon-reload; systemctl restart kubelet`,
   );
+  if (foreignEtcd) await makeEtcdAService(facts.hosts[0]?.address ?? '');
   running = await startConsole();
   page = await browser.newPage();
   await createOwner(page, running.ownerLink);
@@ -100,7 +126,9 @@ test('one control plane becomes three, and a worker joins', async () => {
   await page.getByRole('button', { name: 'Add hosts' }).click();
   await pasteHosts(page, added.map(({ name, address }) => `${name} ${address}`).join('\n'));
   for (const { name } of added)
-    for (const role of planes.includes(name) ? ['control plane', 'etcd', 'worker'] : ['worker']) {
+    for (const role of planes.includes(name)
+      ? ['control plane', ...(foreignEtcd ? [] : ['etcd']), 'worker']
+      : ['worker']) {
       const button = page
         .getByRole('group', { name: `Roles of ${name}`, exact: true })
         .getByRole('button', { name: role });
@@ -119,7 +147,7 @@ test('one control plane becomes three, and a worker joins', async () => {
   await page.getByRole('button', { name: 'Join the new hosts' }).click();
   await ends('The new hosts are nodes of the cluster');
   expect(await lab.nodes()).toEqual(ready(all));
-  expect(await lab.votingMembers()).toBe(3);
+  if (!foreignEtcd) expect(await lab.votingMembers()).toBe(3);
   expect(await own()).toBe(before);
   await installPlan();
 });
@@ -137,8 +165,8 @@ test('all certificates have expired and the API is silent: the same button bring
 test('a full etcd takes writes again after its defragmentation', async () => {
   await lab.ssh(
     'node1',
-    `cd /etc/kubernetes/pki/etcd
-     ask() { curl -sf --cacert ca.crt --cert peer.crt --key peer.key -d "$2" https://127.0.0.1:2379/v3/maintenance/$1; }
+    `cd ${foreignEtcd ? '/etc/ssl/etcd' : '/etc/kubernetes/pki/etcd'}
+     ask() { curl -sf --cacert ca.crt --cert peer.crt --key peer.key -d "$2" https://127.0.0.1:${foreignEtcd ? 12379 : 2379}/v3/maintenance/$1; }
      ask alarm '{"action":"ACTIVATE","alarm":"NOSPACE","memberID":'"$(ask status {} | grep -oP '"member_id":\\K"\\d+"')}"`,
   );
   const write = () => lab.kubectl('node1', 'create configmap room');
@@ -175,7 +203,22 @@ test('the worker leaves', async () => {
   expect(await lab.nodes()).toEqual(ready(planes));
 });
 
+test('of an etcd that others run a snapshot is taken, and a control plane leaves it alone', async () => {
+  test.skip(!foreignEtcd, 'for SLIPWAY_E2E_ETCD=service');
+  await expect(await backUpEtcd(page, planAddress(page))).toBeVisible();
+  await open('Restore…');
+  await expect(page.getByText(/etcd is run in a way that Slipway doesn’t know/).first()).toBeVisible();
+  await lab.ssh('node3', 'mkdir -p /var/lib/etcd/member');
+  await reviewRemoval(page, planAddress(page), 'node3');
+  await expect(page.getByText(/^This cluster’s etcd was not set up by kubeadm/)).toBeVisible();
+  await startRemoval(page, 'by-hand', 'node3');
+  await ends('node3 has left the cluster');
+  expect(await lab.nodes()).toEqual(ready(['node1', 'node2']));
+  expect(await lab.ssh('node3', 'ls /var/lib/etcd')).toBe('member\n');
+});
+
 test('two of three control planes are lost for good, and the last one goes on from a snapshot', async () => {
+  test.skip(foreignEtcd, 'Slipway restores only the etcd of kubeadm');
   // The lab's image of the next etcd lacks it.
   await lab.ssh('node1', 'cp "$(find /var/lib/containerd -name etcdutl -print -quit)" /usr/local/bin/');
   await backUpEtcd(page, planAddress(page));

@@ -145,6 +145,20 @@ export async function factsRead(page: Page, host: string): Promise<void> {
   await expect(row).toContainText('vCPU', { timeout: 120_000 });
 }
 
+/** On the step Hosts: these hosts get just these roles. */
+export async function setRoles(page: Page, hosts: Record<string, string[]>): Promise<void> {
+  // etcd last: it comes and goes with control planes.
+  for (const role of ['control plane', 'worker', 'gateway', 'build', 'etcd'])
+    for (const [name, roles] of Object.entries(hosts)) {
+      const button = page
+        .getByRole('group', { name: `Roles of ${name}`, exact: true })
+        .getByRole('button', { name: role, exact: true });
+      const wanted = String(roles.includes(role));
+      if ((await button.getAttribute('aria-pressed')) !== wanted) await button.click();
+      await expect(button).toHaveAttribute('aria-pressed', wanted);
+    }
+}
+
 /** One more host in the open plan, with its key accepted. */
 export async function addHost(page: Page, name: string, address: string, roles: string[]): Promise<void> {
   await page.goto(planAddress(page));
@@ -197,6 +211,15 @@ export async function openStep(page: Page, name: string): Promise<void> {
     .or(page.getByRole('navigation', { name: 'Plan' }).getByRole('button', { name }))
     .first()
     .click();
+}
+
+/** In the editor: accepts the finding with this text, as a person does. Ends when it is saved. */
+export async function acceptRisk(page: Page, text: string, reason: string): Promise<void> {
+  const finding = page.getByRole('alert').filter({ hasText: text }).last();
+  await finding.getByRole('button', { name: 'Accept with a reason' }).click();
+  await page.getByLabel('Why is it accepted?').fill(reason);
+  await finding.getByRole('button', { name: 'Accept', exact: true }).click();
+  await saved(page);
 }
 
 export async function saved(page: Page): Promise<void> {

@@ -2,12 +2,16 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { withEtcdAsNoted } from '@/lib/plan/etcd-layout';
 import type { PlanHost } from '@/lib/plan/schema';
+import { withoutHost } from '@/lib/plan/without-host';
 import { runWith } from '@/lib/runbook/kubernetes/testing-host';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { goldenInput, goldenRunbook } from '@/lib/runbook/testing';
+import { compileBackup } from './back-up-etcd/compile';
 import { compileRemoval } from './remove-host/compile';
-import { refusedByPlan } from './remove-host/judge';
+import { refusedByPlan, refusedNow } from './remove-host/judge';
+import type { Look } from './remove-host/look';
 import { compileRenewal } from './renew-certificates/compile';
 import { compileRestore } from './restore-etcd/compile';
 
@@ -101,8 +105,112 @@ describe('a removal', () => {
     expect(stepOf(runbook, 'remove-verify/node-1').verify).toContain("nodes='node-1 node-6'");
   });
 
-  test('of a host of etcd is refused', () => {
-    expect(refusedByPlan(plan, 'node-3')).toEqual({ code: 'etcd-host', values: { host: 'node-3' } });
+  const member = { plan, facts, host: named('node-3'), runner: named('node-1'), voter: named('node-5') };
+
+  test('of a host of etcd tells the API servers first, and asks a member that stays', () => {
+    expect(refusedByPlan(plan, 'node-3')).toBeNull();
+    const runbook = compileRemoval({ ...member, gone: false, away: [], alone: [], forced: [], volumes: [] });
+    expect(runbook.steps.slice(0, 5).map(({ id }) => id)).toEqual([
+      ...['back-up-etcd/node-1', 'etcd-servers/node-1', 'etcd-servers/node-2'],
+      ...['remove-member/node-1', 'remove-clean/node-3'],
+    ]);
+    expect(hostsOf(runbook, 'remove-node')).toEqual([]);
+    expect(stepOf(runbook, 'etcd-servers/node-2').act).toMatch(
+      /servers='?https:..10.0.0.14:2379,https:..10.0.0.15:2379/,
+    );
+    expect(stepOf(runbook, 'remove-member/node-1').act).toContain('own=10.0.0.15');
+  });
+
+  test('of a host of etcd is refused while the others are no majority, and for the last one', () => {
+    const look = {
+      nodes: {},
+      members: {},
+      etcd: { 'node-3': true, 'node-4': true, 'node-5': false },
+    } as unknown as Look;
+    expect(refusedNow(plan, named('node-3'), false, look, '')).toMatchObject([{ code: 'majority' }]);
+    expect(refusedNow(plan, named('node-5'), true, look, 'timeout')).toEqual([]);
+    expect(refusedByPlan(withoutHost(withoutHost(plan, 'node-4'), 'node-5'), 'node-3')?.code).toBe('last-etcd');
+  });
+});
+
+describe('an API server', () => {
+  const manifest = 'etc/kubernetes/manifests/kube-apiserver.yaml';
+  const urls = (...last: number[]) => last.map((byte) => `https://10.0.0.${byte}:2379`);
+  const listed = (last: number[]) =>
+    urls(...last)
+      .map((url) => `    - ${url}\n`)
+      .join('');
+  const notes = (...last: number[]) =>
+    `etcd:\n  external:\n    endpoints:\n${listed(last)}    httpEndpoints:\n${listed(last)}    keyFile: key\nkind: ClusterConfiguration\n`;
+  const { observe, act } = stepOf(goldenRunbook('etcd-hosts'), 'etcd-servers/node-2');
+
+  /** A script on a control plane whose kubelet starts the API server as its manifest says. */
+  const run = (script: string) =>
+    runWith(
+      {
+        ss: `sed -n 's/^ *- //p' ${root}/${manifest} | tr '\\n' '\\0' > ${root}/7/cmdline; echo '"kube-apiserver",pid=7'`,
+        kubectl: `case $3 in get) cat ${root}/notes ;; create) printf %s "\${6#*Configuration=}" > ${root}/notes ;; *) cat ;; esac`,
+        curl: 'printf 200',
+      },
+      here(script).replace('/proc/', `${root}/`),
+    );
+  const uses = (...last: number[]) => {
+    put('7/cmdline', '');
+    put(manifest, `    - kube-apiserver\n    - --etcd-servers=${urls(...last).join(',')}\n    - --v=1\n`);
+    put('notes', notes(...last));
+  };
+
+  test('gets to know a host of etcd that was added, and so do kubeadm’s notes', () => {
+    uses(13, 14);
+    expect(run(observe).exitCode).toBe(1);
+    expect(run(act).exitCode).toBe(0);
+    expect(read(manifest)).toBe(
+      `    - kube-apiserver\n    - --etcd-servers=${urls(13, 14, 15).join(',')}\n    - --v=1\n`,
+    );
+    expect(read('notes')).toBe(notes(13, 14, 15));
+    expect(run(observe).exitCode).toBe(0);
+  });
+
+  test('is left alone when only the order of the members differs, or it is not there yet', () => {
+    expect(run(observe).exitCode).toBe(0);
+    uses(15, 13, 14);
+    expect(run(observe).exitCode).toBe(0);
+  });
+});
+
+describe('an etcd that others run', () => {
+  const existing = withEtcdAsNoted(goldenInput('upgrade-existing').plan, true);
+  const [first, worker] = [existing.hosts[0], existing.hosts.at(-1)] as [PlanHost, PlanHost];
+
+  test('is asked for a snapshot where and as the API server asks it', () => {
+    const flags = [
+      'servers=https://etcd.example:12379',
+      'cafile=/ssl/ca.pem',
+      'certfile=/ssl/a.pem',
+      'keyfile=/ssl/a.key',
+    ];
+    put('etc/kubernetes/manifests/kube-apiserver.yaml', flags.map((flag) => `    - --etcd-${flag}\n`).join(''));
+    const curl = `echo "$*" >> ${root}/asked; echo '{"leader":"5","blob":"aGk="}'`;
+    const [backup] = compileBackup(existing, { host: first, newest: null }).steps;
+    expect(runWith({ curl }, here(backup?.keeps?.read ?? ''))).toEqual({ exitCode: 0, said: 'hi' });
+    expect(read('asked')).toMatch(
+      /--cacert .ssl.ca.pem --cert .ssl.a.pem --key .ssl.a.key .* https:..etcd.example:12379.v3.maintenance.snapshot\n$/,
+    );
+  });
+
+  test('keeps its data on a host that leaves the cluster', () => {
+    const runbook = compileRemoval({
+      ...{ plan: existing, facts, host: worker, runner: first, gone: false },
+      ...{ away: [], alone: [], forced: [], volumes: [], foreign: { endpoint: '', etcdData: null } },
+    });
+    const { observe, act, verify } = stepOf(runbook, `remove-clean/${worker.name}`);
+    expect(observe + act + verify).not.toContain('/var/lib/etcd');
+  });
+
+  test('does not hold up a renewal by refusing a snapshot', () => {
+    const { steps } = compileRenewal(existing);
+    expect(steps[0]).toMatchObject({ action: 'back-up-etcd', precedes: [steps[1]?.id] });
+    expect(steps[1]?.needs).toEqual([]);
   });
 });
 

@@ -1,6 +1,6 @@
 import { installedOf } from '@/lib/cluster/installed';
-import { distributionOf, onExistingCluster } from '@/lib/modules/of-plan';
-import { etcdLayout } from '@/lib/plan/etcd-layout';
+import { distributionOf } from '@/lib/modules/of-plan';
+import { hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import type { Plan } from '@/lib/plan/schema';
 import { getPlan } from '@/lib/store/plans';
@@ -17,7 +17,7 @@ export async function installedByKubeadm(
 ): Promise<{ plan: Plan; revision: number; refusal: null } | { refusal: Omit<Prepared, 'form'> }> {
   const installed = await installedOf(planId);
   const usable = installed !== null && isKubeadmCluster(installed.plan);
-  const apart = usable && withEtcd && onExistingCluster(installed.plan) && etcdLayout(installed.plan) === 'apart';
+  const apart = usable && withEtcd && hasForeignEtcd(installed.plan);
   if (usable && !apart) return { plan: installed.plan, revision: installed.revision, refusal: null };
   const { document: plan, revision } = await getPlan(planId);
   const code = apart ? 'etcd-apart' : distributionOf(plan).made ? 'no-cluster' : 'not-ours';

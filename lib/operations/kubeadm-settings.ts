@@ -2,6 +2,7 @@ import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
+import { withEtcdAsNoted } from '@/lib/plan/etcd-layout';
 import type { Plan } from '@/lib/plan/schema';
 
 const image = z.object({ imageRepository: z.string().optional(), imageTag: z.string().optional() });
@@ -34,13 +35,13 @@ export async function kubeadmSettings(api: Pick<ApiClient, 'get'>): Promise<Kube
   }
 }
 
-/** The plan as steps need it: with the cluster's own address of the API, names of images and folder of etcd. */
+/** The plan as steps need it: with the cluster's own address of the API, names of images and place of etcd. */
 export function withSettings(plan: Plan, { controlPlaneEndpoint, ...rest }: KubeadmSettings): Plan {
   const { overrides } = plan.kubernetes;
   const cluster = stringify({ apiVersion: 'kubeadm.k8s.io/v1beta4', kind: 'ClusterConfiguration', ...rest });
   const [, address = '', port = '6443'] = /^(.*?)(?::(\d+))?$/.exec(controlPlaneEndpoint) ?? [];
   return {
-    ...plan,
+    ...withEtcdAsNoted(plan, Boolean(rest.etcd.external)),
     entry: {
       ...plan.entry,
       api: address ? { kind: 'load-balancer', address, port: Number(port), declared: '' } : { kind: 'host' },

@@ -28,6 +28,22 @@ export function nodeHostsOf(plan: Plan): PlanHost[] {
   return plan.hosts.filter((host) => !apart.includes(host));
 }
 
-/** Hosts that run a member of the etcd that Slipway sets up. */
+/** A cluster that was there before, whose etcd isn't kubeadm's on the control planes: KubeKey and Kubespray run it as a service. Only its API servers know where it is. */
+export const hasForeignEtcd = (plan: Plan): boolean =>
+  onExistingCluster(plan) && ['none', 'apart'].includes(etcdLayout(plan));
+
+/** Hosts that run a member of an etcd that kubeadm has set up. */
 export const etcdMembers = (plan: Plan): PlanHost[] =>
-  hostsWithRole(plan, etcdLayout(plan) === 'apart' ? 'etcd' : 'control-plane');
+  hasForeignEtcd(plan) ? [] : hostsWithRole(plan, etcdLayout(plan) === 'apart' ? 'etcd' : 'control-plane');
+
+/** The plan of a cluster that was there before, with etcd where kubeadm says that it is. @param external not on the control planes */
+export function withEtcdAsNoted(plan: Plan, external: boolean): Plan {
+  const hosts = plan.hosts.map((host): PlanHost => {
+    const roles = host.roles.flatMap((role): PlanHost['roles'] => {
+      if (role === 'etcd') return [];
+      return role === 'control-plane' && !external ? [role, 'etcd'] : [role];
+    });
+    return { ...host, roles };
+  });
+  return { ...plan, hosts };
+}

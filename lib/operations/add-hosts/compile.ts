@@ -2,6 +2,7 @@ import { caCertHash } from '@/lib/modules/distribution/kubeadm/init';
 import { joinCredentials } from '@/lib/modules/distribution/kubeadm/join-credentials';
 import kubeadm from '@/lib/modules/distribution/kubeadm/steps';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
+import { hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import type { FactsByHost } from '@/lib/plan/facts';
 import type { Plan } from '@/lib/plan/schema';
 import { type Context, contextOf, type Target } from '@/lib/runbook/context';
@@ -18,6 +19,7 @@ import { ownerParameters } from '@/lib/runbook/owner';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { step, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
+import { gateOf } from '../upgrade-kubernetes/gate';
 
 export type Joining = {
   planId: string;
@@ -42,7 +44,7 @@ export function compileJoin({ planId, plan, facts, bundle, names }: Joining): Ru
   const context = contextOf({ ...plan, hosts: [...planes, ...plan.hosts.filter(isNew)] }, facts, bundle, planId);
   const { first } = context;
   const hosts = context.hosts.filter(isNew);
-  const looks = [clusterWell(context, names), ...hosts.map((host) => unused(context, host))];
+  const looks = [clusterWell(context, hosts), ...hosts.map((host) => unused(context, host))];
   const steps = withoutMilestones([
     ...hosts.flatMap((host) => [
       ...[packages(context, host), prepareOs(context, host), clock(context, host, [])],
@@ -51,7 +53,7 @@ export function compileJoin({ planId, plan, facts, bundle, names }: Joining): Ru
     joinCredentials(context),
     ...kubeadm.join(context).filter(({ host }) => names.includes(host)),
     taintsAndLabels({ ...context, hosts }),
-    ...(hosts.some(({ controlPlane }) => controlPlane) ? [verifyEtcd(context)] : []),
+    ...(hosts.some(({ controlPlane }) => controlPlane) && !hasForeignEtcd(plan) ? [verifyEtcd(context)] : []),
     ...hosts.map((host) => verifyApi(context, host)),
     verifyNodes(context),
   ]);
@@ -73,16 +75,15 @@ export function compileJoin({ planId, plan, facts, bundle, names }: Joining): Ru
 }
 
 /** With a member down, one more would cost etcd its majority. */
-function clusterWell({ first, controlPlanes }: Context, names: string[]): Step {
-  const planes = controlPlanes.flatMap(({ name, address }) => (names.includes(name) ? [] : [address])).join(' ');
+function clusterWell(context: Context, joining: Target[]): Step {
   return step({
     action: 'join-cluster-well',
-    host: first.name,
+    host: context.first.name,
     phase: 'prepare',
     needs: [],
     observe: 'exit 1',
     act: 'mkdir -p /var/lib/slipway/stamps',
-    verify: `${scriptFile('lib/operations/upgrade-kubernetes/gate.sh', { planes, voters: planes })}
+    verify: `${scriptFile('lib/operations/upgrade-kubernetes/gate.sh', gateOf(context, ...joining))}
 ${waitFor}
 wait_for 60 'all control planes' gate
 echo 'All control planes are well'`,

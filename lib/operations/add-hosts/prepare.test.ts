@@ -51,10 +51,21 @@ test('a worker joins a cluster without an address for its API at the control pla
   expect(join?.files[0]?.content).toContain('apiServerEndpoint: 10.0.0.11:6443');
 });
 
+test('a control plane joins a cluster whose etcd others run, with the certificates that the cluster names for it', async () => {
+  const external = '{endpoints: ["https://10.0.0.50:2379"], caFile: /etc/ssl/etcd/ca.pem}';
+  known = { ...usual, ClusterConfiguration: `controlPlaneEndpoint: api.example\netcd: {external: ${external}}` };
+  const all = await steps();
+  const actions = all.map(({ action }) => action);
+  expect(actions).toContain('join-control-plane');
+  expect(actions.filter((action) => action.includes('etcd'))).toEqual(['back-up-etcd']);
+  const config = all.find(({ action }) => action === 'join-credentials')?.files[1]?.content;
+  expect(config).toContain('caFile: /etc/ssl/etcd/ca.pem');
+  expect(config).not.toContain('local:');
+});
+
 test.each([
   { code: 'by-install', change: { newest: goldenInput('three-hosts-debian').plan } },
   { code: 'not-ours', change: { ClusterConfiguration: '' } },
-  { code: 'etcd-apart', change: { ClusterConfiguration: 'etcd: {external: {}}' } },
   { code: 'no-host', change: { nodes: ['node-1', 'node-2', 'node-4'] } },
   { code: 'no-endpoint', change: { ClusterConfiguration: 'etcd: {}' } },
   { code: 'old', change: { gitVersion: 'v1.32.4' } },

@@ -2,6 +2,7 @@ import type { V1Node } from '@kubernetes/client-node';
 import { askCluster } from '@/lib/cluster/open-reader';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { distributionOf } from '@/lib/modules/of-plan';
+import { hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import { installable, oldestWithSeveralControlPlanes } from '@/lib/plan/kubernetes-releases';
 import { hostsWithRole, type Plan, type PlanHost } from '@/lib/plan/schema';
@@ -39,7 +40,6 @@ export async function prepareJoin(planId: string): Promise<Prepared> {
   if (typeof cluster === 'string') return refuse('unasked', { problem: cluster });
   const { settings, nodes, version } = cluster;
   if (!settings) return refuse('not-ours');
-  if (settings.etcd.external) return refuse('etcd-apart');
   const hosts = newest.hosts.filter(
     (host) => !nodes.includes(host.name) && (isControlPlane(host) || host.roles.includes('worker')),
   );
@@ -67,7 +67,9 @@ function joinSections(plan: Plan, hosts: PlanHost[]): Section[] {
   const count = hostsWithRole(plan, 'control-plane').length;
   const values = { hosts: hosts.map(({ name }) => name), version: plan.kubernetes.version, count };
   const lines = (...texts: string[]) => texts.map((text) => ({ text: `what.${text}`, values }));
-  const planes = hosts.some(isControlPlane) ? ['entry', ...(count % 2 === 0 ? ['even'] : [])] : [];
+  const planes = hosts.some(isControlPlane)
+    ? ['entry', ...(count % 2 === 0 && !hasForeignEtcd(plan) ? ['even'] : [])]
+    : [];
   return [
     { title: { text: 'happens' }, lines: lines('look', 'prepare', 'snapshot', 'join', 'proof'), inOrder: true },
     { title: { text: 'notes' }, lines: lines('network', ...planes, 'install', 'back') },

@@ -1,21 +1,21 @@
-import { distributionOf } from '@/lib/modules/of-plan';
 import { etcdMembers } from '@/lib/plan/etcd-layout';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { scriptFile } from '@/lib/text/script-file';
 import { singleStep } from '../single-step';
 
+/** Of an etcd that others run: the plan doesn't tell. */
+const usualMembers = 3;
+
 /** @param host from which all members are asked */
 export function compileDefragmentation(plan: Plan, host: PlanHost): Runbook {
   const addresses = etcdMembers(plan).map(internalAddressOf);
+  const count = addresses.length || usualMembers;
   return singleStep(plan, host, 'defragment-etcd', {
-    act: scriptFile('lib/operations/defragment-etcd/defragment.sh', {
-      addresses: addresses.join(' '),
-      pki: `${distributionOf(plan).paths.pki}/etcd`,
-    }),
+    act: scriptFile('lib/operations/defragment-etcd/defragment.sh', { addresses: addresses.join(' ') }),
     verify: `${scriptFile('lib/runbook/kubernetes/etcd.sh')}
-for address in ${addresses.join(' ')}; do etcd_votes "$address" || exit 1; done`,
-    deadlineSeconds: { act: 900 * addresses.length },
-    estimateSeconds: 5 * addresses.length,
+for address in ${addresses.join(' ') || '$(etcd_servers)'}; do etcd_votes "$address" || exit 1; done`,
+    deadlineSeconds: { act: 900 * count },
+    estimateSeconds: 5 * count,
   });
 }

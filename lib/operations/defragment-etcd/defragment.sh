@@ -1,10 +1,10 @@
 #!/bin/bash
 # Defragments etcd one member at a time, the leader last: a member answers nothing meanwhile. The others have to vote before each. A full database is compacted
 # first: the API server, which does it every few minutes, has to write for that.
-: "${addresses?of all members, with spaces between}"
-: "${pki?where this host has the certificates for etcd}"
+: "${addresses?of all members, with spaces between; empty where others run etcd}"
 . lib/runbook/wait-for.sh
 . lib/runbook/kubernetes/etcd.sh
+addresses=${addresses:-$(etcd_servers)}
 
 number() { # ADDRESS FIELD: of what that member says of itself
   etcd_ask "$1" maintenance/status '{}' | grep -o "\"$2\":\"[0-9]*\"" | head -n 1 | cut -d'"' -f4
@@ -14,8 +14,7 @@ all_vote() {
   for address in $addresses; do etcd_votes "$address" || return 1; done
 }
 slowly() { # ADDRESS PATH BODY; a gigabyte takes about ten seconds
-  curl -sSf -m 600 --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
-    -X POST -H 'Content-Type: application/json' -d "$3" "https://$1:2379/v3/$2" > /dev/null
+  etcd_curl "$@" -m 600 > /dev/null
 }
 full() { # members that refuse writes because their database is full
   etcd_ask "$asked" maintenance/alarm '{"action":"GET"}' | { grep -oE '"memberID":"[0-9]+", ?"alarm":"NOSPACE"' || true; } | cut -d'"' -f4

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Takes Kubernetes off the host that leaves. Programs, images and data of applications stay.
-: "${data?the folder of etcd}"
+: "${data?the folder of etcd; empty where others run it, perhaps on this very host}"
 : "${name?of this host}"
 . lib/runbook/wait-for.sh
 . lib/modules/distribution/kubeadm/kubeadm.sh
@@ -20,7 +20,7 @@ if [[ "$(kubeadm reset --help 2> /dev/null)" == *cleanup-tmp-dir* ]]; then optio
 # beside Docker there are two, and kubeadm doesn't choose
 socket=$(sed -n 's/.*--container-runtime-endpoint=\([^ "]*\).*/\1/p' /var/lib/kubelet/kubeadm-flags.env 2> /dev/null || true)
 kubeadm reset "${options[@]}" ${socket:+--cri-socket "$socket"} 2>&1 | uncoloured
-rm -rf "${data:?}/member"
+[ -z "$data" ] || rm -rf "$data/member"
 clear_pod_network
 . lib/preflight/checks/state/leftover.iptables.fix.sh
 # another program's settings may be of its owner

@@ -1,9 +1,10 @@
 import { etcdFolder } from '@/lib/modules/distribution/kubeadm/etcd-folder';
+import { etcdServers } from '@/lib/modules/distribution/kubeadm/etcd-hosts';
 import { instancesOf, keepalived } from '@/lib/modules/entry/keepalived/host';
 import { vipsOf } from '@/lib/modules/entry/of-plan';
 import type { EntryContext } from '@/lib/modules/module';
 import { distributionOf, groupsOf } from '@/lib/modules/of-plan';
-import { etcdHostsOf } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf, etcdMembers } from '@/lib/plan/etcd-layout';
 import type { FactsByHost } from '@/lib/plan/facts';
 import { firstControlPlane } from '@/lib/plan/helm-host';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
@@ -33,6 +34,8 @@ export type Removal = {
   gone: boolean;
   /** The control plane on which steps about the whole cluster run. */
   runner: PlanHost;
+  /** Where etcd is asked about a host that runs it alone: another such host, whose member votes. */
+  voter?: PlanHost;
   /** Other hosts that don't answer now: they are left as they are. */
   away: string[];
   /** `namespace/name` of pods that nothing makes again, and of those whose budgets never let go, which were accepted. */
@@ -70,21 +73,30 @@ export function compileRemoval(removal: Removal): Runbook {
   /** Each step after the one before it: half of a removal has to be an order that can be told. */
   const then = (draft: Omit<StepDraft, 'needs'>) => steps.push(step({ ...draft, needs: lastOf(steps) }));
 
-  if (controlPlane) steps.push(...compileBackup(plan, { host: runner, newest: null }).steps);
+  const apart = etcdHostsOf(plan);
+  const isNode = !apart.includes(host);
+  const asked = isNode ? runner : (removal.voter ?? etcdHostsOf(after)[0] ?? runner);
+  if (controlPlane || !isNode) steps.push(...compileBackup(plan, { host: runner, newest: null }).steps);
   if (controlPlane && !gone && foreign?.endpoint) then(freeOf(host, foreign.endpoint));
-  then(cordon(removal));
-  if (!gone) then(drain(removal));
+  if (isNode) then(cordon(removal));
+  if (isNode && !gone) then(drain(removal));
+  for (const plane of isNode ? [] : others.filter(({ roles }) => roles.includes('control-plane')))
+    then({
+      ...etcdServers(placeOf(plane), etcdHostsOf(after).map(placeOf)),
+      phase: 'remove-host',
+      estimateSeconds: 25,
+    });
   for (const group of gone ? [] : groupsOf(plan, host)) then(leaveGroup(group, host, runner));
   const held = before.of(host.name);
   if (!gone && held.length > 0) then(releaseAddresses(host, held));
-  const apart = etcdHostsOf(plan);
-  if (controlPlane && apart.length === 0) then(removeMember(host, runner));
+  const members = etcdMembers(plan);
+  if (members.includes(host)) then(removeMember(host, runner, asked));
   if (!gone) {
-    then(clean(plan, host, foreign?.etcdData ?? etcdFolder(plan)));
-    if (plan.rainbond.kind !== 'none')
+    then(clean(plan, host, foreign ? (foreign.etcdData ?? '') : etcdFolder(plan)));
+    if (isNode && plan.rainbond.kind !== 'none')
       steps.push({ ...removeHubNames(host.name, lastOf(steps)[0] ?? ''), phase: 'remove-host' });
   }
-  then(removeNode(host, runner));
+  if (isNode) then(removeNode(host, runner));
   const removed = lastOf(steps);
 
   const first = firstControlPlane(after);
@@ -111,7 +123,7 @@ ${script('verify', {
   node: host.name,
   nodes: others.flatMap((each) => (apart.includes(each) ? [] : [each.name])).join(' '),
   address: internalAddressOf(host),
-  own: apart.length > 0 ? '' : internalAddressOf(runner),
+  own: members.includes(asked) ? internalAddressOf(asked) : '',
   api: `${api}:6443`,
 })}`;
   steps.push(
@@ -146,6 +158,7 @@ echo ${quote(`The cluster is whole without ${host.name}`)}`,
 }
 
 const lastOf = (steps: Step[]): string[] => steps.slice(-1).map(({ id }) => id);
+const placeOf = (host: PlanHost) => ({ name: host.name, address: internalAddressOf(host) });
 
 /** Which host may hold which virtual address; of hosts without one nothing has to be known. */
 export function entryOf(plan: Plan, facts: FactsByHost) {
@@ -277,9 +290,10 @@ released >&2`,
   };
 }
 
-function removeMember(host: PlanHost, runner: PlanHost): Draft {
+/** @param asked a host whose member stays */
+function removeMember(host: PlanHost, runner: PlanHost, asked: PlanHost): Draft {
   const address = internalAddressOf(host);
-  const own = internalAddressOf(runner);
+  const own = internalAddressOf(asked);
   const look = script('member', { own });
   return {
     action: 'remove-member',
@@ -300,17 +314,19 @@ echo 'etcd has no member at ${address}'`,
   };
 }
 
+/** @param data folder of etcd; '' for one that others run: it stays, even on this host */
 function clean(plan: Plan, host: PlanHost, data: string): Draft {
   const { kubeletKubeconfig, manifests } = distributionOf(plan).paths;
+  const member = data && quote(`${data}/member`);
   return {
     action: 'remove-clean',
     host: host.name,
     phase: 'remove-host',
-    observe: `[ ! -e ${kubeletKubeconfig} ] && [ -z "$(ls -A ${manifests} 2> /dev/null)" ] && [ ! -e ${quote(`${data}/member`)} ] || exit 1
+    observe: `[ ! -e ${kubeletKubeconfig} ] && [ -z "$(ls -A ${manifests} 2> /dev/null)" ]${member && ` && [ ! -e ${member} ]`} || exit 1
 # the last that is removed
 ! grep -q '^# slipway begin$' /etc/hosts || [ "$(sed -n '/^# slipway begin$/,/^# slipway end$/p' /etc/hosts | grep -vc '^#')" -le 1 ] || exit 1`,
     act: script('clean', { data, name: host.name, prefixes: 'KUBE-|FLANNEL-|CNI-' }),
-    verify: `for path in ${kubeletKubeconfig} ${manifests}/etcd.yaml ${quote(`${data}/member`)}; do
+    verify: `for path in ${kubeletKubeconfig} ${manifests}/etcd.yaml ${member}; do
   [ ! -e "$path" ] || { echo "$path is still there" >&2; exit 1; }
 done
 echo 'Kubernetes is off ${host.name}'`,

@@ -40,7 +40,7 @@ it.each<{ code: string | undefined; host?: PlanHost; foreign: Foreign | null }>(
   { code: 'is-runner', host: second, foreign: usual },
   { code: 'is-endpoint', foreign: { ...usual, endpoint: first.address } },
   { code: 'is-server', foreign: { ...usual, server: first.name } },
-  { code: 'etcd-apart', foreign: { ...usual, etcdData: null } },
+  { code: undefined, foreign: { ...usual, etcdData: null } },
 ])('says $code', ({ code, host = first, foreign }) => {
   expect(refusedByForeign(plan, host, foreign)?.code).toBe(code);
 });

@@ -10,7 +10,7 @@ import type { Refusal } from './judge';
 export type Foreign = {
   /** Name or address at which all hosts reach the API; '' where kubeadm noted none. */
   endpoint: string;
-  /** Folder of etcd's data; null when etcd has hosts of its own. */
+  /** Folder of etcd's data; null when others run etcd. */
   etcdData: string | null;
   /** Where the console's kubeconfig leads; '' when that can't be told. */
   server: string;
@@ -47,6 +47,5 @@ export function refusedByForeign(plan: Plan, host: PlanHost, foreign: Foreign | 
   if (!foreign) return refuse('not-kubeadm');
   if (plan.kubernetes.runner === host.name) return refuse('is-runner');
   if (own.includes(foreign.endpoint)) return refuse('is-endpoint');
-  if (own.includes(foreign.server)) return refuse('is-server');
-  return foreign.etcdData === null && host.roles.includes('control-plane') ? refuse('etcd-apart') : null;
+  return own.includes(foreign.server) ? refuse('is-server') : null;
 }

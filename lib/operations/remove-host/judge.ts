@@ -1,6 +1,6 @@
 import { isOutside, vipsOf } from '@/lib/modules/entry/of-plan';
 import { distributionOf, groupsOf } from '@/lib/modules/of-plan';
-import { etcdHostsOf, etcdLayout } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf, etcdMembers, hasForeignEtcd, runsEtcdAlone } from '@/lib/plan/etcd-layout';
 import { type Plan, type PlanHost, serviceRoles } from '@/lib/plan/schema';
 import { isReachedBySsh } from '@/lib/plan/ssh-hosts';
 import { withoutHost } from '@/lib/plan/without-host';
@@ -14,8 +14,8 @@ export const refusalCodes = [
   'no-cluster',
   'not-ours',
   'not-kubeadm',
-  'etcd-apart',
   'etcd-host',
+  'last-etcd',
   'no-host',
   'no-such-host',
   'last-control-plane',
@@ -53,11 +53,12 @@ export function refusedByPlan(plan: Plan, name: string): Refusal | null {
   });
   if (name === '') return refuse('no-host');
   if (!host) return refuse('no-such-host');
-  if (etcdLayout(plan) === 'apart' && host.roles.includes('etcd')) return refuse('etcd-host');
+  if (hasForeignEtcd(plan) && host.roles.includes('etcd')) return refuse('etcd-host');
   const after = withoutHost(plan, name);
   const lastOf = (role: PlanHost['roles'][number]) =>
     host.roles.includes(role) && !after.hosts.some(({ roles }) => roles.includes(role));
   if (lastOf('control-plane')) return refuse('last-control-plane');
+  if (etcdHostsOf(plan).length > 0 && lastOf('etcd')) return refuse('last-etcd');
   if (plan.slipway.host === name) return refuse('console-here');
   const groups = groupsOf(plan, host);
   const alone = serviceRoles.filter((role) => host.roles.includes(role) && !groups.some((each) => each.role === role));
@@ -77,8 +78,7 @@ export function refusedByPlan(plan: Plan, name: string): Refusal | null {
 }
 
 /** Whether a member of etcd leaves with it. */
-const hasMember = (plan: Plan, host: PlanHost): boolean =>
-  host.roles.includes('control-plane') && etcdHostsOf(plan).length === 0;
+const hasMember = (plan: Plan, host: PlanHost): boolean => etcdMembers(plan).some(({ name }) => name === host.name);
 
 const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
 
@@ -94,7 +94,9 @@ export function refusedNow(plan: Plan, host: PlanHost, gone: boolean, look: Look
   if (hasMember(plan, host)) {
     // After a restore on the hosts that were left, the plan still has control planes that are no members of etcd.
     const others = plan.hosts.filter(({ name }) => name !== host.name && name in look.etcd);
-    const healthy = others.filter(({ name }) => look.etcd[name] && look.nodes[name]).length;
+    const healthy = others.filter(
+      (each) => look.etcd[each.name] && (look.nodes[each.name] || runsEtcdAlone(each)),
+    ).length;
     const needed = majorityOf(others.length);
     // As long as the member counts: a removal has to be agreed on by a majority with it.
     const members = others.length + 1;
@@ -128,8 +130,8 @@ export function risksOf(plan: Plan, host: PlanHost, gone: boolean, look: Look): 
   });
   const planes = plan.hosts.filter(({ roles }) => roles.includes('control-plane')).length;
   // Without etcd one control plane is enough, so only the last but one counts.
-  const weaker = hasMember(plan, host) ? spare(planes - 1) < spare(planes) : planes === 2;
-  const loses = host.roles.includes('control-plane') && !gone && weaker;
+  const members = etcdMembers(plan).length;
+  const weaker = !gone && (hasMember(plan, host) ? spare(members - 1) < spare(members) : planes === 2);
   return [
     ...(alone.length > 0 ? [risk('alone', { count: alone.length }, alone.map(podSaid))] : []),
     ...(stuck.length > 0 && !gone
@@ -163,7 +165,8 @@ export function risksOf(plan: Plan, host: PlanHost, gone: boolean, look: Look): 
           }),
         ]
       : []),
-    ...(loses ? [risk('spare', { count: planes - 1 })] : []),
+    ...(weaker && host.roles.includes('control-plane') ? [risk('spare', { count: planes - 1 })] : []),
+    ...(weaker && runsEtcdAlone(host) ? [risk('spareEtcd', { count: members - 1 })] : []),
     ...(gone ? [] : groupsOf(plan, host).map(({ name }) => risk('group', { service: name }))),
   ];
 }
@@ -196,8 +199,9 @@ export function notesOf(plan: Plan, host: PlanHost, gone: boolean, look: Look, a
       : []),
     ...groupsOf(plan, host).map(({ name }) => ({ text: 'note.group', values: { service: name } })),
     ...(away.length > 0 ? [{ text: 'note.away', values: { hosts: away, count: away.length } }] : []),
-    ...(balanced.length > 0 ? [{ text: 'note.balancer', values: { host: host.name } }] : []),
+    ...(balanced.length > 0 && !runsEtcdAlone(host) ? [{ text: 'note.balancer', values: { host: host.name } }] : []),
     ...(distributionOf(plan).made ? [] : [{ text: 'note.foreign', values: { host: host.name } }]),
+    ...(hasForeignEtcd(plan) ? [{ text: 'note.foreignEtcd', values: { host: host.name } }] : []),
     ...(unseen.length > 0
       ? [{ text: 'note.unseen', values: { host: host.name, hosts: unseen, count: unseen.length } }]
       : []),
@@ -207,6 +211,8 @@ export function notesOf(plan: Plan, host: PlanHost, gone: boolean, look: Look, a
 /** What the run does, in its order. */
 export function stepsSaid(plan: Plan, host: PlanHost, gone: boolean): Said[] {
   const line = (text: string): Said => ({ text: `does.${text}`, values: { host: host.name } });
+  if (etcdHostsOf(plan).includes(host))
+    return ['snapshot', 'servers', 'member', ...(gone ? [] : ['clean']), 'others', 'plan'].map(line);
   const virtual = vipsOf(plan).length > 0;
   const controlPlane = host.roles.includes('control-plane');
   const served = host.roles.some((role) => role === 'gateway' || role === 'build');

@@ -1,13 +1,18 @@
 import type { V1Node, V1PersistentVolume, V1Pod, V1PodDisruptionBudget } from '@kubernetes/client-node';
+import { askEtcd } from '@/lib/cluster/ask-etcd';
 import { askCluster } from '@/lib/cluster/open-reader';
+import { connect } from '@/lib/hosts/connect';
+import { targetOf } from '@/lib/hosts/target-of';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
 import { nodeReady, podReady } from '@/lib/kubernetes/cluster-state';
 import { expressionHolds, selects } from '@/lib/kubernetes/label-selector';
 import { amount, podRequests, type Requests } from '@/lib/kubernetes/pod-requests';
-import type { PlanHost } from '@/lib/plan/schema';
+import { distributionOf } from '@/lib/modules/of-plan';
+import { etcdHostsOf } from '@/lib/plan/etcd-layout';
+import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { problemOf } from '../problem-of';
-import { reach } from '../reached-host';
+import { chosenControlPlane, reach } from '../reached-host';
 import { type Foreign, readForeign } from './foreign';
 
 /** Why a budget holds a pod: `now`: until other pods are healthy again; `never`: it allows no disruption at all; `several`: a pod with two budgets can't be evicted. */
@@ -24,7 +29,7 @@ type PinnedVolume = {
 export type Look = {
   /** Whether each node is Ready. */
   nodes: Record<string, boolean>;
-  /** Nodes whose etcd is Ready, of those that have one. */
+  /** Hosts whose member of etcd is well, of those that have one. */
   etcd: Record<string, boolean>;
   /** Nodes with a Ready pod of a DaemonSet, by `namespace/app`. */
   members: Record<string, string[]>;
@@ -46,17 +51,36 @@ export type Reading =
 const deadlineMs = 15_000;
 const connectMs = 5_000;
 
-/** Asks the cluster and the host itself; changes nothing. @param made Slipway made the cluster */
-export async function readBefore(planId: string, host: PlanHost, made: boolean): Promise<Reading> {
+/** Asks the cluster and the host itself; changes nothing. */
+export async function readBefore(planId: string, plan: Plan, host: PlanHost): Promise<Reading> {
   try {
-    const [look, reached, foreign] = await Promise.all([
+    const [look, reached, foreign, members] = await Promise.all([
       askCluster(planId, (api) => lookAt(api, host.name)),
       reach(host),
-      made ? null : readForeign(planId),
+      distributionOf(plan).made ? null : readForeign(planId),
+      etcdHostsOf(plan).includes(host) ? votesOf(plan) : {},
     ]);
-    return look ? { ok: true, look, reached, foreign } : { ok: false, problem: '' };
+    if (!look) return { ok: false, problem: '' };
+    return { ok: true, look: { ...look, etcd: { ...look.etcd, ...members } }, reached, foreign };
   } catch (error) {
     return { ok: false, problem: problemOf(error) };
+  }
+}
+
+/** Members on hosts of their own, of which no pod tells. */
+async function votesOf(plan: Plan): Promise<Look['etcd']> {
+  const hosts = etcdHostsOf(plan);
+  const plane = await targetOf(await chosenControlPlane(plan, ''));
+  const connection = await connect(plane, { timeoutMs: connectMs, patienceMs: connectMs });
+  try {
+    const members = await askEtcd(connection, plan, hosts.map(internalAddressOf), AbortSignal.timeout(2 * deadlineMs));
+    return Object.fromEntries(
+      members.flatMap(({ address, votes }) =>
+        hosts.flatMap((host) => (internalAddressOf(host) === address ? [[host.name, votes]] : [])),
+      ),
+    );
+  } finally {
+    connection.close();
   }
 }
 

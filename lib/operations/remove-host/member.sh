@@ -1,6 +1,6 @@
 #!/bin/bash
 # `member_of ADDRESS`: the line that etcd has of that host, or nothing; `others_vote ADDRESS`: whether the members without it are a majority of their own.
-: "${own?the address of this control plane; empty where it has no etcd}"
+: "${own?the address of a member of etcd that stays; empty where none is asked}"
 . lib/runbook/kubernetes/etcd.sh
 
 member_of() {

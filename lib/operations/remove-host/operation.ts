@@ -21,7 +21,7 @@ export const removeHost = {
   offered: ({ plan }) => isKubeadmCluster(plan) && plan.hosts.length > 1,
   leaves: 'fewer-hosts',
   outcome: ({ planId, steps }) => ({
-    values: { host: steps.find(({ action }) => action === 'remove-node')?.title.values.node ?? '' },
+    values: { host: steps.find(({ action }) => action === 'remove-verify')?.title.values.node ?? '' },
     next: `/plans/${planId}?section=hosts`,
   }),
 } satisfies Operation;

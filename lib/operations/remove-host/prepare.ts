@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { installedOf } from '@/lib/cluster/installed';
 import { distributionOf } from '@/lib/modules/of-plan';
-import { runsEtcdAlone } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf, runsEtcdAlone, withEtcdAsNoted } from '@/lib/plan/etcd-layout';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 import { CompileError } from '@/lib/runbook/compile-error';
@@ -21,20 +21,24 @@ type Form = z.output<typeof removeHost.form>;
 export async function prepareRemoval(planId: string, form: Form): Promise<Prepared> {
   const installed = await installedOf(planId);
   const stored = installed ?? (await newest(planId));
-  const { plan, revision } = stored;
-  const choices = { host: plan.hosts.map(({ name, address }) => ({ value: name, text: `${name} (${address})` })) };
-  const known = { plan, revision, form, choices, runbook: null };
+  const { plan: installedPlan, revision } = stored;
+  const choices = {
+    host: installedPlan.hosts.map(({ name, address }) => ({ value: name, text: `${name} (${address})` })),
+  };
+  const known = { plan: installedPlan, revision, form, choices, runbook: null };
   const refuse = (why: Refusal): Prepared => ({ ...known, refused: refused(form), why });
-  const { made } = distributionOf(plan);
-  if (!isKubeadmCluster(plan) || !(made || installed)) return refuse({ code: 'not-ours', values: {} });
+  const { made } = distributionOf(installedPlan);
+  if (!isKubeadmCluster(installedPlan) || !(made || installed)) return refuse({ code: 'not-ours', values: {} });
   if (!installed) return refuse({ code: 'no-cluster', values: {} });
-  const byPlan = refusedByPlan(plan, form.host);
-  const host = plan.hosts.find(({ name }) => name === form.host);
-  if (byPlan || !host) return refuse(byPlan ?? { code: 'no-such-host', values: { host: form.host } });
+  const byPlan = refusedByPlan(installedPlan, form.host);
+  const chosen = installedPlan.hosts.find(({ name }) => name === form.host);
+  if (byPlan || !chosen) return refuse(byPlan ?? { code: 'no-such-host', values: { host: form.host } });
 
-  const [facts, reading] = await Promise.all([factsOf(plan.hosts), readBefore(planId, host, made)]);
+  const [facts, reading] = await Promise.all([factsOf(installedPlan.hosts), readBefore(planId, installedPlan, chosen)]);
   if (!reading.ok) return refuse({ code: 'unasked', values: { problem: reading.problem } });
   const { foreign } = reading;
+  const plan = foreign ? withEtcdAsNoted(installedPlan, foreign.etcdData === null) : installedPlan;
+  const host = plan.hosts.find(({ name }) => name === chosen.name) ?? chosen;
   const byForeign = made ? null : refusedByForeign(plan, host, foreign);
   if (byForeign) return refuse(byForeign);
   const { look, reached } = reading;
@@ -44,8 +48,19 @@ export async function prepareRemoval(planId: string, form: Form): Promise<Prepar
   try {
     if (leavesAddressAlone(plan, facts, host)) return refuse({ code: 'last-holder', values: { host: host.name } });
     const away = awayOf(plan, host, look);
+    const voter = etcdHostsOf(plan).find((each) => each !== host && look.etcd[each.name]);
     const runbook = compileRemoval({
-      ...{ plan, facts, host, gone, runner, away, alone: look.alone, ...(foreign && { foreign }) },
+      ...{
+        plan,
+        facts,
+        host,
+        gone,
+        runner,
+        away,
+        alone: look.alone,
+        ...(foreign && { foreign }),
+        ...(voter && { voter }),
+      },
       forced: gone ? [] : look.held.filter(({ why }) => why !== 'now').map(({ pod }) => pod),
       volumes: look.volumes.map(({ name, claim }) => (claim ? `${name} of ${claim}` : name)),
     });
@@ -78,12 +93,15 @@ async function newest(planId: string) {
 const runnerFor = (plan: Plan, host: PlanHost, { nodes }: Look): PlanHost | undefined =>
   plan.hosts.find(({ name, roles }) => name !== host.name && roles.includes('control-plane') && nodes[name]);
 
-const awayOf = (plan: Plan, host: PlanHost, { nodes }: Look): string[] =>
-  plan.hosts.flatMap((each) => (each !== host && !nodes[each.name] && !runsEtcdAlone(each) ? [each.name] : []));
+const awayOf = (plan: Plan, host: PlanHost, { nodes, etcd }: Look): string[] =>
+  plan.hosts.flatMap((each) => {
+    const well = runsEtcdAlone(each) ? etcd[each.name] !== false : nodes[each.name];
+    return each === host || well ? [] : [each.name];
+  });
 
 /** What stands against it, what is lost, what is good to know, what happens and the way back. */
 export function removalSections(plan: Plan, host: PlanHost, gone: boolean, look: Look, against: Refusal[]): Section[] {
-  const pause = gone ? [] : apiPause(plan);
+  const pause = gone && !runsEtcdAlone(host) ? [] : apiPause(plan);
   const sections: Section[] = [
     {
       title: { text: 'section.against' },
@@ -97,10 +115,12 @@ export function removalSections(plan: Plan, host: PlanHost, gone: boolean, look:
     { title: { text: 'section.happens' }, lines: stepsSaid(plan, host, gone), inOrder: true },
     {
       title: { text: 'section.back' },
-      lines: [...(gone ? ['way.never'] : ['way.drain', 'way.stays']), 'way.again'].map((text) => ({
-        text,
-        values: { host: host.name },
-      })),
+      lines: [...(gone ? ['way.never'] : runsEtcdAlone(host) ? [] : ['way.drain', 'way.stays']), 'way.again'].map(
+        (text) => ({
+          text,
+          values: { host: host.name },
+        }),
+      ),
     },
   ];
   return sections.filter(({ lines }) => lines.length > 0);

@@ -1,12 +1,12 @@
 import { etcdKey } from '@/lib/modules/distribution/kubeadm/etcd-hosts';
 import { distributionOf } from '@/lib/modules/of-plan';
-import { etcdHostsOf } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf, hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { adminKubeconfig } from '@/lib/runbook/kubernetes/kubeconfig';
 import { etcdSecretName } from '@/lib/runbook/rainbond/etcd';
 import { namespace } from '@/lib/runbook/rainbond/names';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
-import { file, scriptHead, step, stepId, waitFor } from '@/lib/runbook/step';
+import { file, step, stepId, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import { compileBackup } from '../back-up-etcd/compile';
 import { renewEtcdHosts } from './of-etcd-hosts';
@@ -19,7 +19,7 @@ const action = 'renew-certificates';
  * @param ill hosts whose Nodes aren't Ready, perhaps because a certificate has expired: control planes among them are brought back before the others are renewed, workers afterwards
  */
 export function compileRenewal(plan: Plan, ill: PlanHost[] = []): Runbook {
-  const { pki, manifests } = distributionOf(plan).paths;
+  const { pki } = distributionOf(plan).paths;
   const controlPlanes = hostsWithRole(plan, 'control-plane');
   const workers = ill.filter((host) => !controlPlanes.includes(host));
   const addresses = controlPlanes.map(internalAddressOf);
@@ -28,12 +28,13 @@ export function compileRenewal(plan: Plan, ill: PlanHost[] = []): Runbook {
     .filter((host) => ill.includes(host))
     .map((host) => ({ ...revive(host, pki), needs: ofEtcd.map(({ id }) => id) }));
   const [first] = controlPlanes;
+  const foreign = hasForeignEtcd(plan);
   const backup = (first ? compileBackup(plan, { host: first, newest: null }).steps : []).map((each) => ({
     ...each,
     phase: action,
     needs: [...ofEtcd, ...revived].map(({ id }) => id),
-    // An etcd that Slipway didn't set up elsewhere is its owner's.
-    ...(ofEtcd.length === 0 && { observe: `${scriptHead}[ ! -f ${manifests}/etcd.yaml ] || exit 1\n` }),
+    // An etcd that others run may refuse a snapshot: certificates must not end for that.
+    ...(foreign && first && { precedes: [stepId(action, first)] }),
   }));
   const steps = controlPlanes.map((host, index): Step => {
     const own = internalAddressOf(host);
@@ -42,7 +43,7 @@ export function compileRenewal(plan: Plan, ill: PlanHost[] = []): Runbook {
       action,
       host: host.name,
       phase: action,
-      needs: before ? [stepId(action, before)] : backup.map(({ id }) => id),
+      needs: before ? [stepId(action, before)] : (foreign ? revived : backup).map(({ id }) => id),
       observe: 'exit 1',
       act: scriptFile('lib/operations/renew-certificates/renew.sh', {
         own,
@@ -52,7 +53,7 @@ export function compileRenewal(plan: Plan, ill: PlanHost[] = []): Runbook {
 ${scriptFile('lib/operations/renew-certificates/in-use.sh')}
 ${waitFor}
 wait_for 60 'the API server' api_ready ${own}:6443
-in_use ${own}
+wait_for 40 'the new certificates' in_use ${own}
 echo "The API server's certificate is valid until $(openssl x509 -noout -enddate -in ${pki}/apiserver.crt | cut -d= -f2)"`,
       outputs: index === 0 ? [adminKubeconfig(plan)] : [],
       deadlineSeconds: { act: 1500 },

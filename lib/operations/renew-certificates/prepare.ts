@@ -1,4 +1,4 @@
-import { etcdHostsOf } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf, hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import { hostsWithRole } from '@/lib/plan/schema';
 import { apiPause } from '../api-pause';
 import { installedByKubeadm } from '../installed-by-kubeadm';
@@ -8,13 +8,15 @@ import { illHosts } from './ill-hosts';
 
 /** From the plan as it was installed. */
 export async function prepareRenewal(planId: string): Promise<Prepared> {
-  const found = await installedByKubeadm(planId, { withEtcd: true });
+  const found = await installedByKubeadm(planId);
   if (found.refusal) return { ...found.refusal, form: {} };
   const { plan, revision } = found;
   const ill = await illHosts(planId, plan);
   const count = hostsWithRole(plan, 'control-plane').length;
   const members = etcdHostsOf(plan).map(({ name }) => name);
-  const values = { hosts: ill.map(({ name }) => name), members, count, etcd: members.length > 0 ? 'apart' : 'stacked' };
+  const foreign = hasForeignEtcd(plan);
+  const etcd = foreign || members.length > 0 ? 'apart' : 'stacked';
+  const values = { hosts: ill.map(({ name }) => name), members, count, etcd };
   const texts = [
     ...(members.length > 0 ? ['etcd'] : []),
     ...(ill.length > 0 ? ['expired'] : []),
@@ -24,7 +26,7 @@ export async function prepareRenewal(planId: string): Promise<Prepared> {
     'kubeconfig',
   ];
   const lines = texts.map((text) => ({ text, values }));
-  const stays = ['applications', 'authority', 'copies'].map((text) => ({ text }));
+  const stays = ['applications', 'authority', ...(foreign ? ['foreignEtcd'] : []), 'copies'].map((text) => ({ text }));
   return {
     ...{ plan, revision, form: {}, runbook: compileRenewal(plan, ill) },
     sections: async () => [

@@ -4,7 +4,7 @@
 
 renew_all() {
   local name names=all
-  if [ -f /etc/kubernetes/pki/etcd/ca.crt ] && [ ! -f /etc/kubernetes/pki/etcd/ca.key ]; then
+  if [ ! -f /etc/kubernetes/pki/etcd/ca.key ]; then
     names='apiserver apiserver-kubelet-client front-proxy-client admin.conf controller-manager.conf scheduler.conf'
     [ ! -f /etc/kubernetes/super-admin.conf ] || names+=' super-admin.conf'
   fi

@@ -60,6 +60,7 @@ test('a kubelet whose certificate is over gets one that the cluster trusts, and 
 
 test('with expired certificates of the control plane its components are ended, for the kubelet to start them again', () => {
   writeFileSync(at('etc/kubernetes/pki/apiserver.crt'), 'expired');
+  writeFileSync(at('etc/kubernetes/pki/etcd/ca.key'), '');
   expect(revive()).toMatchObject({ exitCode: 0 });
   expect(did()).toEqual([
     'kubeadm certs renew all',

@@ -25,6 +25,7 @@ import { compileBackup } from '../back-up-etcd/compile';
 import { copyForRainbond } from '../renew-certificates/compile';
 import { renewEtcdHosts } from '../renew-certificates/of-etcd-hosts';
 import { etcdHostUpgrade, newerPatch } from './etcd-hosts';
+import { gateOf } from './gate';
 
 export type Upgrade = {
   /** As the cluster is to be, with the new version. */
@@ -204,12 +205,6 @@ echo 'kubeadm ${version} is there'`,
     deadlineSeconds: { act: 300 },
     estimateSeconds: 3,
   });
-}
-
-/** What has to be well, for `gate.sh`. @param but the host that is about to stop */
-function gateOf({ controlPlanes, etcdHosts }: Context, but?: Target): { planes: string; voters: string } {
-  const addresses = (hosts: Target[]) => hosts.flatMap((each) => (each === but ? [] : [each.address])).join(' ');
-  return { planes: addresses(controlPlanes), voters: addresses(etcdHosts.length > 0 ? etcdHosts : controlPlanes) };
 }
 
 function check(context: Context, host: Target): Step {

@@ -6,14 +6,12 @@ import { containerRuntime } from '@/lib/runbook/kubernetes/container-runtime';
 import type { Step } from '@/lib/runbook/runbook';
 import { scriptHead, stampPath, step, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
+import { gateOf } from './gate';
 
 const phase = 'upgrade-etcd';
 const etcdVersion = () => scriptFile('lib/operations/upgrade-kubernetes/etcd-version.sh');
 
-const othersOf = ({ etcdHosts }: Context, host: Target) => ({
-  planes: '',
-  voters: etcdHosts.flatMap(({ address }) => (address === host.address ? [] : [address])).join(' '),
-});
+const othersOf = (context: Context, host: Target) => ({ ...gateOf(context, host), planes: '' });
 
 /** What replaces the static pod of a member. @param tag '' for what kubeadm chooses */
 function replacing(action: string, context: Context, host: Target, tag: string) {

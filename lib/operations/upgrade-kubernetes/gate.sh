@@ -7,6 +7,7 @@
 
 gate() {
   local members others alarms address leader='' found
+  for address in $planes; do api_ready "$address:6443" || return 1; done
   [ -n "$voters" ] || return 0
   members=$(etcd_members "${voters%% *}") || { echo "etcd at ${voters%% *} does not tell its members"; return 1; }
   others=$(grep -v ' voter started ' <<< "$members" || true)
@@ -17,7 +18,6 @@ gate() {
     [ "${leader:-$found}" = "$found" ] || { echo 'the members of etcd know different leaders'; return 1; }
     leader=$found
   done
-  for address in $planes; do api_ready "$address:6443" || return 1; done
   alarms=$(etcd_ask "${voters%% *}" maintenance/alarm '{"action":"GET"}') || { echo 'etcd does not tell its alarms'; return 1; }
   case $alarms in *'"alarm":"'*) echo "etcd has an alarm: ${alarms#*\"alarms\":}"; return 1 ;; esac
 }

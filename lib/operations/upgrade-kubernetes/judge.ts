@@ -4,7 +4,7 @@ import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { bundleVersions } from '@/lib/plan/bundle-versions';
 import { recommendedInsteadOf } from '@/lib/plan/containerd-lines';
-import { etcdHostsOf, nodeHostsOf } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf, hasForeignEtcd, nodeHostsOf } from '@/lib/plan/etcd-layout';
 import { firstControlPlane } from '@/lib/plan/helm-host';
 import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { isAtLeast, kubernetesMinor } from '@/lib/plan/version';
@@ -21,7 +21,6 @@ import type { Unfit } from './versions';
 export const refusalCodes = [
   'no-cluster',
   'not-ours',
-  'etcd-apart',
   'no-containerd',
   'changed',
   'unasked',
@@ -124,7 +123,9 @@ export function risksOf({ plan, version, look }: Pick<Upgrading, 'plan' | 'versi
           ),
         ]
       : []),
-    ...(planes < (etcdHostsOf(plan).length > 0 ? 2 : 3) ? [risk('few', { count: planes })] : []),
+    ...(planes < (etcdHostsOf(plan).length > 0 || hasForeignEtcd(plan) ? 2 : 3)
+      ? [risk('few', { count: planes })]
+      : []),
     // With one node there is no other place for a pod.
     ...(newMinor && nodeHostsOf(plan).length === 1 ? [risk('one')] : []),
   ];
@@ -177,6 +178,7 @@ function notesOf({ plan, version, look, index }: Upgrading): Said[] {
       : []),
     ...(newMinor ? [{ text: 'note.changes', values: { minor: `1.${kubernetesMinor(version)}` } }] : []),
     ...(existing ? [{ text: 'note.programs' }, { text: 'note.yours' }] : []),
+    ...(hasForeignEtcd(plan) ? [{ text: 'note.etcd', values: { version } }] : []),
     ...(next !== containerd && !existing
       ? [{ text: stays === next ? 'note.containerd' : 'note.olderContainerd', values: { found: containerd, next } }]
       : []),

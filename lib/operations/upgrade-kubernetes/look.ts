@@ -7,7 +7,7 @@ import { ApiClient } from '@/lib/kubernetes/api-client';
 import { nodeReady, podReady } from '@/lib/kubernetes/cluster-state';
 import { selects } from '@/lib/kubernetes/label-selector';
 import { amount, podRequests } from '@/lib/kubernetes/pod-requests';
-import { etcdHostsOf, nodeHostsOf } from '@/lib/plan/etcd-layout';
+import { etcdHostsOf, hasForeignEtcd, nodeHostsOf } from '@/lib/plan/etcd-layout';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { isAtLeast } from '@/lib/plan/version';
 import { scriptFile } from '@/lib/text/script-file';
@@ -131,6 +131,7 @@ export async function lookForUpgrade(
   const runtimes = nodes.flatMap(
     ({ status }) => /^containerd:\/\/v?(.+)$/.exec(status?.nodeInfo?.containerRuntimeVersion ?? '')?.[1] ?? [],
   );
+  const stacked = members.length === 0 && !hasForeignEtcd(plan);
   const known = new Set(plan.hosts.map(({ name }) => name));
   const names = nodes.map(({ metadata }) => metadata?.name ?? '');
   return {
@@ -142,7 +143,7 @@ export async function lookForUpgrade(
       const member = members.find((each) => each.name === name);
       if (member) return member.version === '' ? [name] : [];
       const ready = nodes.some((node) => node.metadata?.name === name && nodeReady(node) === 'ready');
-      const parts = roles.includes('control-plane') ? [...(members.length > 0 ? [] : ['etcd']), 'kube-apiserver'] : [];
+      const parts = roles.includes('control-plane') ? [...(stacked ? ['etcd'] : []), 'kube-apiserver'] : [];
       const well = parts.every((part) =>
         partsOf(pods, part).some((pod) => pod.spec?.nodeName === name && podReady(pod)),
       );

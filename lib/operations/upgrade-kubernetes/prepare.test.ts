@@ -67,7 +67,6 @@ test.each([
   { code: 'no-cluster', change: { installed: null } },
   { code: 'not-ours', change: { newest: { ...plan, kubernetes: { ...plan.kubernetes, distribution: 'existing' } } } },
   { code: 'not-ours', change: { reading: { ok: true, look, settings: null } } },
-  { code: 'etcd-apart', change: { reading: { ok: true, look, settings: { etcd: { external: {} } } } } },
   { code: 'no-containerd', change: { reading: { ok: true, settings, look: { ...look, containerd: '' } } } },
   { code: 'changed', change: { newest: { ...plan, hosts: plan.hosts.slice(1) } } },
   { code: 'unasked', change: { reading: { ok: false, problem: 'node-2: timeout' } } },
@@ -112,6 +111,17 @@ test('a cluster that was there before gets new programs; its units, containerd a
   expect(refused).toBeNull();
   expect(runbook?.steps.map(({ id }) => id)).toContain('kubelet/node-4');
   expect(runbook?.steps.flatMap(({ files }) => files)).toEqual([]);
+});
+
+test('an etcd that others run keeps its version, and is asked for nothing but a snapshot', async () => {
+  const { plan: existing } = goldenInput('upgrade-existing');
+  const reading = { ok: true, look, settings: { ...settings, etcd: { external: {} } } };
+  Object.assign(known, { installed: { plan: existing, uninstalledBy: null }, newest: existing, reading });
+  const { runbook, refused } = await prepared({ accept: 'yes' });
+  expect(refused).toBeNull();
+  const steps = runbook?.steps ?? [];
+  expect(steps.flatMap(({ action }) => (action.includes('etcd') ? [action] : []))).toEqual(['back-up-etcd']);
+  expect(steps.find(({ action }) => action === 'upgrade-check')?.act).toContain("voters=''");
 });
 
 test('its images are fetched under the names that its kubeadm asks for', () => {

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import { installedOf, madeCluster } from '@/lib/cluster/installed';
 import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
-import { etcdHostsOf } from '@/lib/plan/etcd-layout';
+import { hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import { etcdStepFor } from '@/lib/plan/etcd-step';
 import type { FactsByHost } from '@/lib/plan/facts';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
@@ -40,7 +40,6 @@ export async function prepareUpgrade(planId: string, asked: Form): Promise<Prepa
   if (bundle && !bundle.ok) return refuse(bundle.code, bundle.values);
   const { look, settings } = reading;
   if (!settings) return refuse('not-ours');
-  if (settings.etcd.external && etcdHostsOf(newest).length === 0) return refuse('etcd-apart');
   if (look.containerd === '') return refuse('no-containerd');
   const { fit, unfit } = sortVersions(bundle ? versionsIn(bundle.index) : knownReleases(look.running), look.running);
   const version = asked.version || usualChoice(fit, look.running) || '';
@@ -55,7 +54,7 @@ export async function prepareUpgrade(planId: string, asked: Form): Promise<Prepa
     kubernetes: version,
   });
   // An image that the plan names itself is the owner's choice.
-  const step = ownEtcdTag(plan) === '' ? etcdStepFor(version, look.etcd) : null;
+  const step = ownEtcdTag(plan) === '' && !hasForeignEtcd(plan) ? etcdStepFor(version, look.etcd) : null;
   // Hosts have their packages since the install.
   const supplies = bundle ?? (await suppliesOnline(plan, { ...kubernetesArtifacts(plan, facts, step), packages: [] }));
   if (!supplies.ok) return refuse(supplies.code, supplies.values, { form, choices });

@@ -1,5 +1,5 @@
 import { moduleOfRole } from '@/lib/modules/of-plan';
-import { etcdLayout } from '../etcd-layout';
+import { etcdLayout, hasForeignEtcd } from '../etcd-layout';
 import { type Plan, type PlanHost, type Role, roles, type ServiceRole, serviceRoles } from '../schema';
 import { changeHosts, isAmong, type Places } from './change-hosts';
 import { chooseService, type ServiceChoice } from './services';
@@ -16,7 +16,8 @@ const order: readonly AnyRole[] = [...roles, ...serviceRoles];
 export function setRole(plan: Plan, places: Places, role: AnyRole, has: boolean): Plan {
   const service = has ? moduleOfRole(role) : undefined;
   const chosen = service ? chooseService(plan, `${service.section}/${service.kind}` as ServiceChoice) : plan;
-  const apart = etcdLayout(plan) === 'apart' && plan.hosts.some((host) => host.roles.includes('control-plane'));
+  const elsewhere = etcdLayout(plan) === 'apart' || hasForeignEtcd(plan);
+  const apart = elsewhere && plan.hosts.some((host) => host.roles.includes('control-plane'));
   const set = role === 'control-plane' && !apart ? withStackedEtcd : withRole;
   return changeHosts(chosen, places, (host) => set(host, role, has));
 }

@@ -15,12 +15,11 @@ const action = 'back-up-etcd';
  * @param newest how many snapshots of the schedule stay; null for one without
  */
 export function etcdSnapshot(plan: Plan, host: PlanHost, newest: number | null) {
-  const { manifests, pki } = distributionOf(plan).paths;
+  const { manifests } = distributionOf(plan).paths;
   const own = internalAddressOf(host);
   const members = etcdMembers(plan).map(internalAddressOf);
   const addresses = members.toSorted((a, b) => Number(b === own) - Number(a === own)).join(' ');
-  const script = (name: string, more = {}) =>
-    scriptFile(`lib/runbook/kubernetes/etcd-snapshot/${name}.sh`, { addresses, ...more });
+  const script = (name: string) => scriptFile(`lib/runbook/kubernetes/etcd-snapshot/${name}.sh`, { addresses });
   return {
     act: script('look'),
     verify: `${script('member')}
@@ -33,7 +32,7 @@ echo "The snapshot is taken from the member of $(member_to_ask)"`,
         secret: false,
       },
     ],
-    keeps: { read: script('snapshot', { pki: `${pki}/etcd` }), deadlineSeconds: 3600, newest },
+    keeps: { read: script('snapshot'), deadlineSeconds: 3600, newest },
     deadlineSeconds: { act: 120 },
     estimateSeconds: 10,
   } satisfies Partial<StepDraft>;

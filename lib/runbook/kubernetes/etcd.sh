@@ -1,11 +1,17 @@
 #!/bin/bash
 # Asks etcd over its JSON gateway with curl, because etcdctl is only inside a container that may not run. Certificates are those of the host;
 # kubeadm makes them before etcd starts.
-etcd_ask() { # ADDRESS PATH BODY
-  local pki=/etc/kubernetes/pki/etcd
-  curl -sS -f -m 5 --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
-    -X POST -H 'Content-Type: application/json' -d "$3" "https://$1:2379/v3/$2" 2>/dev/null
+# In the place of an ADDRESS may stand one of `etcd_servers`: an etcd that others set up is asked where and as the API server of this host does it.
+api_flag() { sed -n "s/^ *- --$1=//p" /etc/kubernetes/manifests/kube-apiserver.yaml; }
+etcd_servers() { api_flag etcd-servers | tr , ' '; }
+etcd_curl() { # ADDRESS PATH BODY OPTION…
+  local pki=/etc/kubernetes/pki/etcd url=https://$1:2379
+  local ca=$pki/ca.crt certificate=$pki/healthcheck-client.crt key=$pki/healthcheck-client.key
+  if [[ $1 == *://* ]]; then url=${1%/} ca=$(api_flag etcd-cafile) certificate=$(api_flag etcd-certfile) key=$(api_flag etcd-keyfile); fi
+  curl -sS -f "${@:4}" ${ca:+--cacert "$ca"} ${certificate:+--cert "$certificate" --key "$key"} \
+    -X POST -H 'Content-Type: application/json' -d "$3" "$url/v3/$2"
 }
+etcd_ask() { etcd_curl "$1" "$2" "$3" -m 5 2>/dev/null; } # ADDRESS PATH BODY
 etcd_members() { # ADDRESS: a line per member as that host knows it: ID, voter|learner, started|unstarted, peer URL
   local answer line id url role started
   answer=$(etcd_ask "$1" cluster/member/list '{}') || return 1

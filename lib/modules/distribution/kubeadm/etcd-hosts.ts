@@ -3,7 +3,7 @@ import { etcdFunctions } from '@/lib/runbook/health';
 import { imageSteps } from '@/lib/runbook/kubernetes/images';
 import { ownerFunctions, ownerParameters } from '@/lib/runbook/owner';
 import type { SecretSpec, Step } from '@/lib/runbook/runbook';
-import { file, stampPath, step, stepId, waitFor } from '@/lib/runbook/step';
+import { file, type StepDraft, stampPath, step, stepId, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import { etcdFolder } from './etcd-folder';
 import { etcdConfig, kubeletAloneConfig } from './kubeadm-config';
@@ -78,5 +78,39 @@ export function etcdClient(context: Context): Step {
 for member in ${members}; do etcd_votes "$member" || exit 1; done`,
     deadlineSeconds: { act: 400, verify: 60 },
     estimateSeconds: 5,
+  });
+}
+
+type Place = Pick<Target, 'name' | 'address'>;
+
+/** The API server of a control plane gets to know who the members of etcd are now. It starts again for that. */
+export function etcdServers(host: Place, members: Place[]): Omit<StepDraft, 'phase' | 'needs'> {
+  const functions = scriptFile('lib/modules/distribution/kubeadm/etcd-servers.sh', {
+    own: host.address,
+    servers: members.map(({ address }) => `https://${address}:2379`).join(','),
+  });
+  return {
+    action: 'etcd-servers',
+    host: host.name,
+    observe: `${functions}\nuses_members > /dev/null || exit 1`,
+    act: `${functions}\nuse_members`,
+    verify: `${functions}
+wait_for 60 'the API server' uses_members
+echo 'The API server of ${host.name} asks etcd on ${members.map(({ name }) => name).join(', ')}'`,
+    estimateSeconds: 1,
+  };
+}
+
+/** For hosts of etcd that were added to a cluster that runs. One control plane after the other, before anything else needs the API. */
+export function followMembers({ etcdHosts, controlPlanes, first }: Context): Step[] {
+  if (etcdHosts.length === 0) return [];
+  return controlPlanes.map((host, index) => {
+    const before = controlPlanes[index - 1];
+    return step({
+      ...etcdServers(host, etcdHosts),
+      phase: 'control-planes',
+      reaches: ['api-ready', 'api-address-ready'],
+      needs: [before ? stepId('etcd-servers', before) : stepId('kubeadm-init', first)],
+    });
   });
 }

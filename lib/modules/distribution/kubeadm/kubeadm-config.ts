@@ -1,4 +1,5 @@
 import { isMap, parseAllDocuments } from 'yaml';
+import { hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import { CompileError } from '@/lib/runbook/compile-error';
 import type { Context, Target } from '@/lib/runbook/context';
 import { controlPlaneTaint } from '@/lib/runbook/kubernetes/taints-and-labels';
@@ -38,8 +39,9 @@ function nodeRegistration(host: Target): Document {
 
 const pki = '/etc/kubernetes/pki';
 
-/** Where the API servers find etcd: beside them, or on hosts of its own. */
-function etcdOf({ etcdHosts }: Context): Document {
+/** Where the API servers find etcd: beside them, on hosts of its own, or where the settings of a cluster that was there before say. */
+function etcdOf({ plan, etcdHosts }: Context): Document {
+  if (hasForeignEtcd(plan)) return {};
   if (etcdHosts.length === 0) return { local: { dataDir: '/var/lib/etcd' } };
   return {
     external: {

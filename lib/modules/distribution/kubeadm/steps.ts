@@ -1,3 +1,4 @@
+import { hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import type { Context, Target } from '@/lib/runbook/context';
 import { containerRuntime } from '@/lib/runbook/kubernetes/container-runtime';
 import { importImages } from '@/lib/runbook/kubernetes/images';
@@ -6,7 +7,7 @@ import { registryTrust } from '@/lib/runbook/rainbond/registry';
 import type { Step } from '@/lib/runbook/runbook';
 import { stepId } from '@/lib/runbook/step';
 import type { DistributionSteps } from '../../module';
-import { etcdClient, etcdKey, etcdMember } from './etcd-hosts';
+import { etcdClient, etcdKey, etcdMember, followMembers } from './etcd-hosts';
 import { init } from './init';
 import { joinEtcd, joinFinish, joinPrepare } from './join';
 import { joinControlPlane } from './join-control-plane';
@@ -33,13 +34,14 @@ const steps: DistributionSteps = {
     ...context.etcdHosts.map((host) => etcdMember(context, host)),
     ...(context.etcdHosts.length > 0 ? [etcdClient(context)] : []),
     init(context),
+    ...followMembers(context),
     ...(context.hosts.length > 1 ? [joinCredentials(context)] : []),
   ],
   join: (context) => [
     ...context.controlPlanes
       .slice(1)
       .flatMap((host, index) =>
-        context.etcdHosts.length > 0
+        context.etcdHosts.length > 0 || hasForeignEtcd(context.plan)
           ? [joinControlPlane(context, host)]
           : [
               joinPrepare(context, host),

@@ -1,8 +1,9 @@
 #!/bin/bash
 # `member_to_ask`: the address of a member of etcd that votes, this host's own first. Without a quorum none votes: then one that answers, which
 # has everything but the last moments.
-: "${addresses?of the control planes, this host first, with spaces between}"
+: "${addresses?of the members, this host first, with spaces between; empty where others run etcd}"
 . lib/runbook/kubernetes/etcd.sh
+addresses=${addresses:-$(etcd_servers)}
 
 member_to_ask() {
   local address

@@ -4,8 +4,6 @@
 
 set -o pipefail
 member=$(member_to_ask) || exit 1
-: "${pki?where this host has the certificates for etcd}"
 # a member that sends nothing for a minute is given up
-curl -sSfN --connect-timeout 5 --speed-limit 1 --speed-time 60 --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
-  -X POST -H 'Content-Type: application/json' -d '{}' "https://$member:2379/v3/maintenance/snapshot" |
+etcd_curl "$member" maintenance/snapshot '{}' -N --connect-timeout 5 --speed-limit 1 --speed-time 60 |
   sed -n 's/.*"blob":"\([^"]*\)".*/\1/p' | base64 -d

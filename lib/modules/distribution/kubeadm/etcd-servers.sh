@@ -1,0 +1,59 @@
+#!/bin/bash
+# `uses_members`: the API server of this host asks these members of etcd, and kubeadm notes them for control planes that join later. `use_members` sees to both.
+: "${own?the address of this host}"
+: "${servers?URLs of the members, with commas between}"
+. lib/runbook/wait-for.sh
+. lib/runbook/kubernetes/api-ready.sh
+. lib/runbook/kubernetes/etcd.sh
+. lib/runbook/kubernetes/processes.sh
+
+manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
+# Their order means nothing, and is no reason to start an API server again.
+are_members() { [ "$(tr ', ' '\n' <<< "$1" | sort -u)" = "$(tr , '\n' <<< "$servers" | sort)" ]; }
+noted() { kubectl -n kube-system get configmap kubeadm-config -o 'go-template={{.data.ClusterConfiguration}}'; }
+with_members() { # kubeadm's ClusterConfiguration on standard input, with them
+  awk -v servers="$(tr , '\n' <<< "$servers" | sort | paste -sd,)" '
+    /^[^ ]/ { etcd = /^etcd:/ }
+    listed && /^ +- / { next }
+    { listed = 0; print }
+    etcd && /^ +(e|httpE)ndpoints:/ { listed = split(servers, all, ","); for (i = 1; i <= listed; i++) print "    - " all[i] }'
+}
+started_with_members() {
+  local process
+  process=$(processes kube-apiserver) || { echo 'the API server has not started yet'; return 1; }
+  are_members "$(tr '\0' '\n' < "/proc/$process/cmdline" | sed -n 's/^--etcd-servers=//p')" || { echo 'the API server of before still runs'; return 1; }
+}
+are_noted() {
+  local now
+  now=$(noted) || { echo 'the API does not answer'; return 1; }
+  are_members "$(sed -n '/^etcd:/,/^[^ ]/s/^ *- //p' <<< "$now")" || { echo 'kubeadm notes other members of etcd'; return 1; }
+}
+note_members() {
+  local now
+  now=$(noted) || return 1
+  kubectl -n kube-system create configmap kubeadm-config --from-literal=ClusterConfiguration="$(with_members <<< "$now")"$'\n' --dry-run=client -o yaml |
+    kubectl apply --server-side --force-conflicts -f - > /dev/null
+}
+
+# A host that joins later takes them from kubeadm's notes, and an API server that is stopped from its manifest.
+uses_members() {
+  [ -f $manifest ] || return 0
+  are_members "$(etcd_servers)" || { echo "the API server asks $(etcd_servers)"; return 1; }
+  processes kube-apiserver > /dev/null || return 0
+  started_with_members && are_noted
+}
+use_members() {
+  local runs=yes
+  processes kube-apiserver > /dev/null || runs=''
+  # Before the API server stops: it may be the only one.
+  [ -z "$runs" ] || are_noted > /dev/null || wait_for 120 'the API' note_members
+  if ! are_members "$(etcd_servers)"; then
+    # beside the folder: the kubelet would take a half-written file for a pod
+    (umask 077; sed "s|^\( *- --etcd-servers=\).*|\1$servers|" $manifest > /etc/kubernetes/kube-apiserver.yaml.new)
+    sync /etc/kubernetes/kube-apiserver.yaml.new
+    mv /etc/kubernetes/kube-apiserver.yaml.new $manifest
+  fi
+  [ -n "$runs" ] || return 0
+  wait_for 240 'the API server to start again' started_with_members
+  wait_for 240 'the API server' api_ready "$own:6443"
+}
