@@ -74,9 +74,25 @@ with_own_pause() {
   echo "$out"
 }
 
-# make_bundle [real|standin] [mysql]: prints the path
+# Prints a folder with an image of nfs-subdir-external-provisioner, under its makers' name.
+make_provisioner() {
+  local program=${LAB_NFS_PROVISIONER:-} out
+  [ -f "$program" ] || die 'LAB_NFS_PROVISIONER has to name the static program of nfs-subdir-external-provisioner 4.0.2'
+  out=$cache/provisioner-$(sha256sum < "$program" | cut -c1-12)
+  if [ ! -f "$out/nfs-provisioner.tar.zst" ]; then
+    rm -rf "$out"
+    mkdir -p "$out"/{root/tmp,stage}
+    cp "$program" "$out/root/provisioner"
+    pack "$out/root" > "$out/layer.tar"
+    add_image "$out/layer.tar" "$out/stage" '{"Entrypoint": ["/provisioner"]}' <<< registry.k8s.io/sig-storage/nfs-subdir-external-provisioner:v4.0.2
+    pack_images "$out/stage" "$out/nfs-provisioner.tar.zst"
+  fi
+  echo "$out"
+}
+
+# make_bundle [real|standin] [mysql|nfs]: prints the path
 make_bundle() {
-  local base source packages nodes rainbond mysql='' real='' to=$dir/bundle state=$dir/bundle.state
+  local base source packages nodes rainbond mysql='' real='' nfs='' provisioner='' to=$dir/bundle state=$dir/bundle.state
   case $1 in
     '') real=$(real_source) ;;
     standin) ;;
@@ -87,21 +103,23 @@ make_bundle() {
   esac
   base=$(make_base)
   source=$(bundle_source)
+  [ "${2:-}" != nfs ] || { nfs='nfs-kernel-server rsync'; provisioner=$(make_provisioner); }
   # shellcheck disable=SC2086
-  packages=$(packages_folder "$base" packages $product_packages)
+  packages=$(packages_folder "$base" packages $product_packages $nfs)
   exec 7> "$dir/bundle.lock"
   flock 7
   rainbond=$(make_rainbond "$source")
   [ -z "$real" ] || rainbond=$(compose_rainbond "$real" "$base" "$rainbond")
   mkdir -p "$to/packages/debian-12" "$to/charts" "$to/images"
-  mirror_files "$source" "$to" '! -name sha256sums.txt ! -path */packages/* ! -path */charts/* ! -name rainbond-* ! -name mysql-* ! -name node-*.tar.zst'
+  mirror_files "$source" "$to" '! -name sha256sums.txt ! -path */packages/* ! -path */charts/* ! -name rainbond-* ! -name mysql-* ! -name nfs-* ! -name node-*.tar.zst'
   nodes=$(with_own_pause "$source")
   mirror_files "$nodes" "$to" '-name node-*.tar.zst'
   mirror_files "$packages" "$to/packages/debian-12" '-name *.deb'
   # every host imports them: only where something is set up with them
-  [ -z "$real${2:-}" ] || mysql=$(make_mysql "$base")
+  [[ -z $real && ${2:-} != mysql ]] || mysql=$(make_mysql "$base")
   mysql=${mysql:+$mysql/images}
   mirror_files "${mysql:-$to/packages}" "$to/images" '-name mysql-*'
+  mirror_files "${provisioner:-$to/packages}" "$to/images" '-name nfs-*.tar.zst'
   if [ -n "$rainbond" ]; then
     mirror_files "$rainbond/charts" "$to/charts" '-name *.tgz'
     mirror_files "$rainbond/images" "$to/images" '-name rainbond-*'

@@ -13,8 +13,12 @@ nspawns() {
     if tr '\0' '\n' < "/proc/$p/cmdline" 2> /dev/null | grep -qxE -- "${2:-node[0-9]+}-$1"; then echo "$p"; fi
   done
 }
-pid_of() { nspawns "$tag" "$1" | head -1; }
-init_of() { local p; p=$(pid_of "$1"); [ -z "$p" ] || pgrep -P "$p" | head -1 || true; }   # the host's PID 1
+pid_of() { if is_vm "$1"; then pgrep -f "^qemu-system-x86_64 -name $(machine "$1") " || true; else nspawns "$tag" "$1" | head -1; fi; }
+init_of() { # the host's PID 1
+  local p
+  p=$(pid_of "$1")
+  if is_vm "$1"; then echo "$p"; elif [ -n "$p" ]; then pgrep -P "$p" | head -1 || true; fi
+}
 state_of() {
   if [ -z "$(pid_of "$1")" ]; then echo off
   elif ip -o link show "$(cable "$1")" up 2> /dev/null | grep -q .; then echo up
@@ -22,10 +26,11 @@ state_of() {
 }
 
 ssh_to() { # USER ADDRESS [COMMAND...]
-  local user=$1 to=$2
+  local user=$1 to=$2 patience=5
   shift 2
+  ! is_vm "node$((${to##*.} - 10))" || patience=90
   # OpenSSH's first choice, which withstands quantum computers, takes ten times the processor time of all the rest
-  ssh -i "$dir/keys/id" -o KexAlgorithms=curve25519-sha256 -o BatchMode=yes -o ConnectTimeout=5 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR "$user@$to" "$@"
+  ssh -i "$dir/keys/id" -o KexAlgorithms=curve25519-sha256 -o BatchMode=yes -o ConnectTimeout=$patience -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR "$user@$to" "$@"
 }
 
 # The disk. /usr, nine tenths of it, is an overlay over the base (mounted by nspawn, so that it goes away with the host);
@@ -56,6 +61,7 @@ make_disk() {
   done
   share_processors "$new"
   mv "$new" "$r"
+  [ -z "${vm:-}" ] || make_vm_disk "$n" "$vm"
 }
 
 # Real hosts have processors of their own. These save the time of those that all share.
@@ -174,10 +180,10 @@ up_host() {
   t=$(now)
   make_disk "$n"
   case $(state_of "$n") in
-    off) boot "$n" ;;
+    off) if is_vm "$n"; then boot_vm "$n"; else boot "$n"; fi ;;
     'cut off') heal_host "$n" ;;
   esac
-  for i in $(seq 300); do
+  for i in $(seq "$(is_vm "$n" && echo 3000 || echo 300)"); do
     if answers "$n"; then echo "$n $(address "$n") up after $(since "$t")"; return 0; fi
     sleep 0.1
     if [ "$i" -gt 20 ] && [ -z "$(pid_of "$n")" ]; then break; fi

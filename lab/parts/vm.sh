@@ -1,0 +1,80 @@
+# A host as a virtual machine, for what needs a kernel of its own: the NFS server and its clients. It is emulated, and ten times slower than a container.
+
+is_vm() { [ -f "$dir/hosts/$1/disk" ]; }
+
+# Prints a folder with Debian's kernel, its first file system, and a root that is the base with its modules. Made once.
+vm_base() {
+  local out t kernel module version debs packages
+  command -v qemu-system-x86_64 > /dev/null && command -v cpio > /dev/null ||
+    { apt-get update -qq && apt-get install -qq -y --no-install-recommends qemu-system-x86 cpio; } < /dev/null >&2 ||
+    die 'virtual machines need qemu-system-x86_64 and cpio'
+  debs=$(packages_folder "$base" kernel linux-image-cloud-amd64 busybox-static)
+  # shellcheck disable=SC2086
+  packages=$(packages_folder "$base" packages $product_packages)
+  out=$cache/vm-$({ echo "$debs $packages"; declare -f vm_base; } | sha256sum | cut -c1-12)
+  if [ ! -d "$out" ]; then
+    echo 'making the base of virtual machines' >&2
+    t=$cache/vm.$BASHPID
+    mkdir -p "$t"/{parts,first/{bin,modules,proc,dev,new}}
+    cp -a "$base" "$t/root"
+    for kernel in "$debs"/{linux-image-[0-9]*,busybox-static*}.deb; do dpkg-deb -x "$kernel" "$t/parts"; done
+    version=$(ls "$t/parts/lib/modules")
+    mkdir -p "$t/root/usr/lib/modules"
+    mv "$t/parts/lib/modules/$version" "$t/root/usr/lib/modules/"
+    mv "$t/parts/boot/vmlinuz-$version" "$t/kernel"
+    # Containers prove that the product installs these; here it would take minutes.
+    cp -r "$packages" "$t/root/packages"
+    printf '#!/bin/sh\nexit 101\n' > "$t/root/usr/sbin/policy-rc.d"
+    chmod 755 "$t/root/usr/sbin/policy-rc.d"
+    chroot "$t/root" sh -c "depmod $version && DEBIAN_FRONTEND=noninteractive dpkg --force-unsafe-io -i /packages/*.deb && rm -r /packages /usr/sbin/policy-rc.d" \
+      > "$cache/vm.log" 2>&1 < /dev/null || die "see $cache/vm.log"
+    cp "$t/parts/bin/busybox" "$t/first/bin/"
+    for module in $(chroot "$t/root" modprobe -S "$version" -aD virtio_pci virtio_blk virtio_net crc32c_generic ext4 | awk '$1 == "insmod" && !seen[$2]++ { print $2 }'); do
+      cp "$t/root$module" "$t/first/modules/"
+      echo "insmod /modules/${module##*/}"
+    done > "$t/first/load"
+    cat > "$t/first/init" << 'INIT'
+#!/bin/busybox sh
+/bin/busybox --install -s /bin
+mount -t devtmpfs dev /dev
+. /load
+ip link set lo up; ip address add "$lab_address/24" dev eth0; ip link set eth0 up; ip route add default via "$lab_gateway"
+until mount -t ext4 -o noinit_itable /dev/vda /new; do sleep 0.2; done
+mount -o move /dev /new/dev
+exec switch_root /new /lib/systemd/systemd
+INIT
+    chmod 755 "$t/first/init"
+    (cd "$t/first" && find . | cpio -o -H newc --quiet) > "$t/initrd"
+    rm -rf "$t/parts" "$t/first"
+    mv -T "$t" "$out"
+  fi
+  echo "$out"
+}
+
+# The folder that make_disk has made becomes a disk. Its copy of /etc/ssh stays, for `lab plan`.
+make_vm_disk() { # NODE VM-BASE
+  local h=$dir/hosts/$1
+  echo "$2" > "$h/vm"
+  rm -rf "${h:?}/root/usr"
+  cp -a "$2/root/usr" "$h/root/usr"
+  mke2fs -q -t ext4 -T largefile -N 400000 -d "$h/root" "$h/disk.new" 80G > /dev/null
+  rm -rf "${h:?}/root/usr"
+  mv "$h/disk.new" "$h/disk"
+}
+
+boot_vm() {
+  local n=$1 h=$dir/hosts/$1 vm d
+  vm=$(cat "$h/vm")
+  ip link del "$(cable "$n")" 2> /dev/null || true
+  ip tuntap add "$(cable "$n")" mode tap
+  ip link set "$(cable "$n")" master "$br" up
+  (
+    for d in /proc/"$BASHPID"/fd/*; do [ "${d##*/}" -le 2 ] || eval "exec ${d##*/}>&-"; done
+    exec setsid qemu-system-x86_64 -name "$(machine "$n")" -machine q35 -accel tcg,tb-size=1024 -cpu Westmere -smp 2 -m 8448 -nodefaults -display none -serial stdio \
+      -kernel "$vm/kernel" -initrd "$vm/initrd" -uuid "$(sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/' "$h/root/etc/machine-id")" \
+      -append "console=ttyS0 quiet mitigations=off nokaslr init_on_alloc=0 systemd.getty_auto=no lab_address=$(address "$n") lab_gateway=$net.1" \
+      -drive "file=$h/disk,format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
+      -netdev "tap,id=net,ifname=$(cable "$n"),script=no,downscript=no" -device "virtio-net-pci,netdev=net,mac=52:54:00:00:00:$(printf %02x "${n#node}")" \
+      < /dev/null > "$h/console.log" 2>&1
+  ) &
+}
