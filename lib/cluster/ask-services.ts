@@ -115,15 +115,3 @@ export async function askRegistry(
     return { address, state: 'down', ms: null, found: error instanceof Error ? error.message : String(error) };
   }
 }
-
-/** Whether an NFS server's port answers; what it exports is preflight's to look at. */
-export async function askNfs(connection: HostConnection, server: string, signal: AbortSignal): Promise<ServiceReading> {
-  try {
-    const stream = await reach(connection, server, 2049, { signal });
-    stream.destroy();
-    return { address: server, state: 'up', ms: null, found: '' };
-  } catch (error) {
-    if (error instanceof NoConnection) return { address: server, state: 'down', ms: null, found: error.found };
-    throw error;
-  }
-}

@@ -165,6 +165,16 @@ it('has the primary of MySQL that its last switch made, if that succeeded', asyn
   expect(await switched(4, 'succeeded', 'node-1')).toBe('node-1');
 });
 
+it('has the NFS primary of the last switch', async () => {
+  const planId = await newPlan(goldenInput('nfs-pair').plan);
+  await run(planId, 1, 'install', 'succeeded');
+  const id = await run(planId, 2, 'switch-nfs', 'succeeded', false);
+  const switched = JSON.stringify({ ...runbook, nfsPrimary: 'node-2' });
+  await database.pool.query('UPDATE run SET runbook = $2 WHERE id = $1', [id, switched]);
+  const roles = (await installedOf(planId))?.plan.hosts.map(({ roles }) => roles.find((role) => /^nfs/.test(role)));
+  expect(roles).toEqual(['nfs-secondary', 'nfs-primary', undefined]);
+});
+
 it('comes with the kubeconfig that the same run read', async () => {
   const planId = await newPlan();
   expect(await madeCluster(planId)).toBeNull();

@@ -1,7 +1,7 @@
 import { kindsLeaving } from '@/lib/operations/registry';
 import { migratePlan } from '@/lib/plan/migrate-plan';
 import type { Plan } from '@/lib/plan/schema';
-import { withPrimary } from '@/lib/plan/with-primary';
+import { type Primaries, withPrimaries } from '@/lib/plan/with-primary';
 import { type Versions, withVersions } from '@/lib/plan/with-versions';
 import { withoutHost } from '@/lib/plan/without-host';
 import { kubeconfigKey } from '@/lib/runs/kubeconfig-key';
@@ -17,7 +17,7 @@ export type Installed = {
   number: number;
   /** `succeeded` when the install is finished; any other state means that the cluster is there and steps are left. */
   state: RunState;
-  /** As it was when it was installed; without its Rainbond and without hosts when later runs took those away, and with the Kubernetes and the Rainbond of the last upgrades, and MySQL's primary of the last switch. */
+  /** As it was when it was installed; without its Rainbond and without hosts when later runs took those away, and with the Kubernetes and the Rainbond of the last upgrades, and the primaries of the last switches. */
   plan: Plan;
   /** Hosts that later runs took out of the cluster. */
   removed: string[];
@@ -43,7 +43,7 @@ type Row = {
   uninstalledBy: number | null;
   removed: string[];
   upgradedTo: Versions;
-  mysqlPrimary: string | null;
+  primaries: Primaries;
   document: unknown;
 };
 
@@ -64,7 +64,7 @@ const afterItsSteps = `later.finished_at >= coalesce(
  * @throws PlanDocumentError when a newer Slipway wrote the revision
  */
 export async function installedOf(planId: string): Promise<Installed | null> {
-  const newest = (part: keyof Versions | 'mysqlPrimary') =>
+  const newest = (part: keyof Versions | keyof Primaries) =>
     `(array_agg(later.runbook -> '${part}' ORDER BY later.number DESC) FILTER (WHERE later.runbook ? '${part}'))[1]`;
   const epoch = (column: string) => `(extract(epoch FROM ${column}) * 1000)::float8`;
   const { rows } = await pool().query<Row>(
@@ -72,7 +72,7 @@ export async function installedOf(planId: string): Promise<Installed | null> {
        ${epoch('run.finished_at')} AS "finishedAt", revision.document,
        (SELECT max(later.number) FROM run later WHERE later.plan_id = run.plan_id AND later.number > run.number
           AND later.kind = ANY($4) AND later.state = 'succeeded' AND ${afterItsSteps}) AS "uninstalledBy",
-       since.removed, upgraded.versions AS "upgradedTo", upgraded."mysqlPrimary"
+       since.removed, upgraded.versions AS "upgradedTo", upgraded.primaries
      FROM run JOIN plan_revision revision ON revision.plan_id = run.plan_id AND revision.number = run.plan_revision
        CROSS JOIN LATERAL (
          SELECT max(later.plan_revision) AS revision, coalesce(array_agg(host ORDER BY later.number), '{}') AS removed
@@ -80,7 +80,8 @@ export async function installedOf(planId: string): Promise<Installed | null> {
          WHERE later.plan_id = run.plan_id AND later.number > run.number AND later.kind = ANY($5)
            AND later.state = 'succeeded' AND ${afterItsSteps}) since
        CROSS JOIN LATERAL (
-         SELECT max(later.plan_revision) AS revision, ${newest('mysqlPrimary')} AS "mysqlPrimary",
+         SELECT max(later.plan_revision) AS revision,
+           jsonb_build_object('mysqlPrimary', ${newest('mysqlPrimary')}, 'nfsPrimary', ${newest('nfsPrimary')}) AS primaries,
            jsonb_build_object('kubernetes', ${newest('kubernetes')}, 'rainbond', ${newest('rainbond')}) AS versions
          FROM run later WHERE later.plan_id = run.plan_id AND later.number > run.number AND later.kind = ANY($6)
            AND later.state = 'succeeded' AND ${afterItsSteps}) upgraded
@@ -92,9 +93,9 @@ export async function installedOf(planId: string): Promise<Installed | null> {
   );
   const row = rows[0];
   if (!row) return null;
-  const { id: runId, document, mysqlPrimary, ...rest } = row;
+  const { id: runId, document, primaries, ...rest } = row;
   const left = rest.removed.reduce(withoutHost, migratePlan(document));
-  const plan = withPrimary(withVersions(left, rest.upgradedTo), mysqlPrimary);
+  const plan = withPrimaries(withVersions(left, rest.upgradedTo), primaries);
   return { planId, runId, ...rest, plan: rest.uninstalledBy === null ? plan : { ...plan, rainbond: { kind: 'none' } } };
 }
 

@@ -13,8 +13,9 @@ import { CertificateAsker } from './ask-certificates';
 import { askDisks } from './ask-disks';
 import { askEtcd } from './ask-etcd';
 import { askEtcdSpace } from './ask-etcd-space';
+import { askNfs } from './ask-nfs';
 import { askPorts } from './ask-ports';
-import { askNfs, askRegistry, DatabaseAsker } from './ask-services';
+import { askRegistry, DatabaseAsker } from './ask-services';
 import { askVip } from './ask-vip';
 import { type ControlPlaneRoute, routeOf } from './control-plane-route';
 import { applicationAddress, entryPorts, virtualAddress } from './entry-ports';
@@ -221,10 +222,7 @@ export class ClusterReader {
       asking.push(this.#repeatedly('vip', everyMs.vip, (signal) => askVip(route, virtual, gateways, signal)));
     }
     const nfs = nfsVolumesOf(this.#plan)?.server;
-    if (nfs)
-      asking.push(
-        this.#repeatedly('nfs', everyMs.services, (signal) => route.use((host) => askNfs(host, nfs, signal))),
-      );
+    if (nfs) asking.push(this.#repeatedly('nfs', everyMs.services, (signal) => askNfs(route, this.#plan, nfs, signal)));
     if (outside && registry.kind === 'external' && registry.address !== '')
       asking.push(
         this.#repeatedly('registry', everyMs.services, (signal) =>

@@ -63,8 +63,7 @@ export const groupsOf = (plan: Plan, host: PlanHost) =>
 /** Whether a role belongs to a service that can't be installed. */
 export function isStoredOnly(role: Role | ServiceRole): boolean {
   const service = moduleOfRole(role);
-  // A second NFS server belongs to a pair.
-  return role === 'nfs-secondary' || (service !== undefined && service.kind in storedOnly[service.section]);
+  return service !== undefined && service.kind in storedOnly[service.section];
 }
 
 /** Roles that any choice for a section gives to hosts. */

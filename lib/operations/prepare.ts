@@ -13,6 +13,7 @@ import { prepareRenewal } from './renew-certificates/prepare';
 import { prepareRestore } from './restore-etcd/prepare';
 import { prepareMysqlRestore } from './restore-mysql/prepare';
 import { prepareSwitch } from './switch-mysql/prepare';
+import { prepareNfsSwitch } from './switch-nfs/prepare';
 import { prepareTrial } from './try-etcd-restore/prepare';
 import { prepareUninstall } from './uninstall-rainbond/prepare';
 import { prepareUpgrade } from './upgrade-kubernetes/prepare';
@@ -32,6 +33,7 @@ const prepares: Record<OperationName, Prepare<never>> = {
   'back-up-mysql': prepareMysqlBackup,
   'restore-mysql': prepareMysqlRestore,
   'switch-mysql': prepareSwitch,
+  'switch-nfs': prepareNfsSwitch,
   'add-hosts': prepareJoin,
   'remove-host': prepareRemoval,
   'upgrade-kubernetes': prepareUpgrade,

@@ -11,6 +11,7 @@ import { renewCertificates } from './renew-certificates/operation';
 import { restoreEtcd } from './restore-etcd/operation';
 import { restoreMysql } from './restore-mysql/operation';
 import { switchMysql } from './switch-mysql/operation';
+import { switchNfs } from './switch-nfs/operation';
 import { tryEtcdRestore } from './try-etcd-restore/operation';
 import { uninstallRainbond } from './uninstall-rainbond/operation';
 import { upgradeKubernetes } from './upgrade-kubernetes/operation';
@@ -29,6 +30,7 @@ const all = {
   'back-up-mysql': backUpMysql,
   'restore-mysql': restoreMysql,
   'switch-mysql': switchMysql,
+  'switch-nfs': switchNfs,
   'add-hosts': addHosts,
   'remove-host': removeHost,
   'upgrade-kubernetes': upgradeKubernetes,

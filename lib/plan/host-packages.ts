@@ -1,6 +1,6 @@
 import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { HostFacts } from './facts';
-import { nfsVolumesOf } from './nfs-volumes';
+import { hasNfsPair, nfsVolumesOf } from './nfs-volumes';
 import { type OsFamily, osFamilyOf } from './os-family';
 import type { Plan } from './schema';
 
@@ -20,6 +20,7 @@ export type Tool =
   | 'mount.nfs'
   /** The NFS server. */
   | 'exportfs'
+  | 'rsync'
   /** The iSCSI initiator. */
   | 'iscsiadm';
 
@@ -35,6 +36,7 @@ export const toolsOfStep = {
   'keepalived-of-node': ['keepalived', 'curl'],
   'nfs-client': ['mount.nfs'],
   'nfs-server': ['exportfs'],
+  'nfs-pair': ['exportfs', 'rsync'],
   /** Longhorn's volumes are iSCSI disks, and NFS where several nodes mount one. */
   'volume-clients': ['iscsiadm', 'mount.nfs'],
 } satisfies Record<string, Tool[]>;
@@ -49,6 +51,7 @@ const sameNames = {
   zstd: 'zstd',
   chronyd: 'chrony',
   keepalived: 'keepalived',
+  rsync: 'rsync',
 };
 
 const names: Record<OsFamily, Record<Tool, string>> = {
@@ -92,7 +95,7 @@ export function toolsOfInstall(plan: Plan, zstd: boolean): Tool[] {
   if (existing && application.kind === 'keepalived') steps.push('keepalived-of-node');
   if (!existing && [api.kind, application.kind].includes('keepalived')) steps.push('keepalived');
   if (nfsVolumesOf(plan)) steps.push('nfs-client');
-  if (plan.storage.kind === 'nfs-server') steps.push('nfs-server');
+  if (plan.storage.kind === 'nfs-server') steps.push(hasNfsPair(plan) ? 'nfs-pair' : 'nfs-server');
   if (plan.storage.kind === 'longhorn') steps.push('volume-clients');
   return [...new Set(steps.flatMap((step): Tool[] => toolsOfStep[step]))];
 }

@@ -1,3 +1,5 @@
+import { cidrOrNull } from './cidr';
+import { formatIpv4 } from './ipv4';
 import { imageName } from './rainbond-images';
 import { hostsWithRole, internalAddressOf, type Plan } from './schema';
 
@@ -7,14 +9,27 @@ export type NfsVolumes = Pick<
   'server' | 'path' | 'version' | 'storageClass' | 'provisionerImage'
 >;
 
+export const hasNfsPair = ({ storage }: Pick<Plan, 'storage'>): boolean =>
+  storage.kind === 'nfs-server' && storage.mode !== 'single';
+
+/** Where the secondary of a pair takes copies. */
+export const copyPort = 8730;
+
+/** What volumes of a pair name as their server: the address after that of the cluster's DNS. Kubernetes gives away the first sixteen last. */
+function pairAddressOf({ kubernetes }: Plan): string {
+  const range = cidrOrNull(kubernetes.serviceCidr);
+  return range ? formatIpv4(range.first + 11) : '';
+}
+
 /** Of an external server, or of the plan's own, whose address is '' until a host has its role; null for other storage. */
 export function nfsVolumesOf(plan: Plan): NfsVolumes | null {
   const { storage } = plan;
   if (storage.kind === 'external-nfs') return storage;
   if (storage.kind !== 'nfs-server') return null;
   const [host] = hostsWithRole(plan, 'nfs-primary');
+  const server = hasNfsPair(plan) ? pairAddressOf(plan) : host ? internalAddressOf(host) : '';
   // This version needs one port.
-  return { ...storage, server: host ? internalAddressOf(host) : '', version: '4.1' };
+  return { ...storage, server, version: '4.1' };
 }
 
 const name = 'nfs-subdir-external-provisioner';

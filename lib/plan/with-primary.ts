@@ -1,14 +1,17 @@
-import type { Plan } from './schema';
+import type { Plan, ServiceRole } from './schema';
 
-/** The plan in which this host of MySQL's pair is the primary, and the other one its replica. */
-export function withPrimary(plan: Plan, name: string | null | undefined): Plan {
-  if (!plan.hosts.some((host) => host.name === name && host.roles.includes('mysql-replica'))) return plan;
+/** Names of the hosts that have become the primaries of MySQL's pair and of the NFS pair. */
+export type Primaries = { mysqlPrimary?: string | null | undefined; nfsPrimary?: string | null | undefined };
+
+function swapped(plan: Plan, name: string | null | undefined, first: ServiceRole, second: ServiceRole): Plan {
+  if (!plan.hosts.some((host) => host.name === name && host.roles.includes(second))) return plan;
   const hosts = plan.hosts.map((host) => {
-    const [from, to] =
-      host.name === name
-        ? (['mysql-replica', 'mysql-primary'] as const)
-        : (['mysql-primary', 'mysql-replica'] as const);
+    const [from, to] = host.name === name ? [second, first] : [first, second];
     return { ...host, roles: host.roles.map((role) => (role === from ? to : role)) };
   });
   return { ...plan, hosts };
 }
+
+/** The plan in which these hosts are the primaries, and those of before follow them. */
+export const withPrimaries = (plan: Plan, { mysqlPrimary, nfsPrimary }: Primaries): Plan =>
+  swapped(swapped(plan, mysqlPrimary, 'mysql-primary', 'mysql-replica'), nfsPrimary, 'nfs-primary', 'nfs-secondary');

@@ -23,6 +23,7 @@ const like: Partial<Record<string, string>> = {
   'mirrors-china': 'mirrors-company',
   'mirrors-company': 'one-host-alma',
   'mysql-pair': 'rainbond-three-hosts',
+  'nfs-pair': 'nfs-server',
   'nfs-server': 'external-nfs',
   overrides: 'three-hosts-debian',
   'own-repositories': 'external-nfs',
@@ -139,7 +140,9 @@ describe.each(cases)('%s', (name) => {
       for (const file of step.files.filter(({ content }) => content.includes('@{secret:'))) {
         expect(file.mode, `${step.id} ${file.path}`).toBe('0600');
         if (!file.path.startsWith('/run/slipway/'))
-          expect(file.path).toMatch(/^\/etc\/(keepalived\/keepalived\.conf|containerd\/certs\.d\/[^/]+\/hosts\.toml)$/);
+          expect(file.path).toMatch(
+            /^\/etc\/(keepalived\/keepalived\.conf|slipway\/nfs\/(password|users)|containerd\/certs\.d\/[^/]+\/hosts\.toml)$/,
+          );
       }
       const scripts = [step.observe, step.act, step.verify, ...step.outputs.map(({ read }) => read)].join('\n');
       // in base64 it is the same for every shell, and reaches programs on their standard input

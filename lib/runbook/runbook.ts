@@ -131,7 +131,7 @@ export const stepSchema = z.object({
   observe: z.string(),
   /** bash, run detached on the host with `files` in place; exit 0 alone proves nothing. */
   act: z.string(),
-  /** bash; exit 0 proves that it worked. May wait, up to its deadline. Must not change anything. */
+  /** bash with `set -Eeuo pipefail`; exit 0 proves that it worked. May wait, up to its deadline. Must not change anything. */
   verify: z.string(),
   outputs: z.array(stepOutputSchema).default([]),
   /** Outputs that are no secret are noted with it. */
@@ -165,6 +165,8 @@ export const runbookSchema = z.object({
   rainbond: z.object({ version: z.string(), installVersion: z.string() }).optional(),
   /** Host of MySQL's pair that is the primary when the run has succeeded: the plan gets a revision that says so. */
   mysqlPrimary: z.string().optional(),
+  /** The same for the NFS pair. */
+  nfsPrimary: z.string().optional(),
   /** Namespaces that the steps touch: their pods and events are watched during the run. */
   watch: z
     .object({

@@ -6,6 +6,7 @@ import { compileJoin } from '@/lib/operations/add-hosts/compile';
 import { compileRemoval } from '@/lib/operations/remove-host/compile';
 import { compileMysqlRestore } from '@/lib/operations/restore-mysql/compile';
 import { compileSwitch } from '@/lib/operations/switch-mysql/compile';
+import { compileNfsSwitch } from '@/lib/operations/switch-nfs/compile';
 import { compileUpgrade } from '@/lib/operations/upgrade-kubernetes/compile';
 import { compileRainbondUpgrade } from '@/lib/operations/upgrade-rainbond/compile';
 import { artifactSource } from '@/lib/plan/artifact-source';
@@ -65,6 +66,12 @@ export function goldenRunbook(name: string): Runbook {
     const [primary, replica] = plan.hosts;
     if (!primary || !replica) throw new Error('the case needs two hosts');
     return compileSwitch(plan, replica, primary);
+  }
+  if (name === 'switch-nfs') {
+    const [primary, secondary] = plan.hosts;
+    const { storage, hosts: nodes } = plan;
+    if (!primary || !secondary || storage.kind !== 'nfs-server') throw new Error('the case needs a pair');
+    return compileNfsSwitch({ plan, storage, primary, secondary, gone: false, runner: primary, nodes });
   }
   if (name === 'restore-mysql') {
     const runner = { host: plan.hosts[0]?.name ?? '', kubeconfig: 'admin.conf' as const, zstd: false };

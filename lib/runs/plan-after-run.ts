@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PoolClient } from 'pg';
 import { migratePlan } from '@/lib/plan/migrate-plan';
-import { withPrimary } from '@/lib/plan/with-primary';
+import { withPrimaries } from '@/lib/plan/with-primary';
 import { withVersions } from '@/lib/plan/with-versions';
 import { withoutHost } from '@/lib/plan/without-host';
 import type { Runbook } from '@/lib/runbook/runbook';
@@ -9,15 +9,15 @@ import type { Runbook } from '@/lib/runbook/runbook';
 type Row = { planId: string; runRevision: number; revision: number; document: unknown; by: string };
 
 /**
- * What a run that succeeds makes of its plan: hosts that left the cluster leave the plan's newest revision, too, the one that installs begin with comes first, and a newer Kubernetes or Rainbond is in it, as is MySQL's primary. To be called in the transaction that ends the run, so
+ * What a run that succeeds makes of its plan: hosts that left the cluster leave the plan's newest revision, too, the one that installs begin with comes first, and a newer Kubernetes or Rainbond is in it, as are the primaries of pairs. To be called in the transaction that ends the run, so
  * that there is never the one without the other. Where nothing else was changed in the plan, the new revision is what the cluster is now, and the run's.
  */
 export async function planAfterRun(
   client: PoolClient,
   runId: string,
-  { removes = [], begins, kubernetes, rainbond, mysqlPrimary }: Runbook,
+  { removes = [], begins, kubernetes, rainbond, mysqlPrimary, nfsPrimary }: Runbook,
 ): Promise<void> {
-  if (removes.length === 0 && !begins && !kubernetes && !rainbond && !mysqlPrimary) return;
+  if (removes.length === 0 && !begins && !kubernetes && !rainbond && !mysqlPrimary && !nfsPrimary) return;
   const { rows } = await client.query<Row>(
     `SELECT plan.id AS "planId", run.plan_revision AS "runRevision", plan.revision, revision.document, run.created_by AS by
      FROM run JOIN plan ON plan.id = run.plan_id
@@ -31,7 +31,7 @@ export async function planAfterRun(
   const plan = migratePlan(row.document);
   const left = removes.reduce(withoutHost, plan);
   const hosts = left.hosts.toSorted((a, b) => Number(b.name === begins) - Number(a.name === begins));
-  const after = withPrimary(withVersions({ ...left, hosts }, { kubernetes, rainbond }), mysqlPrimary);
+  const after = withPrimaries(withVersions({ ...left, hosts }, { kubernetes, rainbond }), { mysqlPrimary, nfsPrimary });
   if (isDeepStrictEqual(after, plan)) return;
   const next = revision + 1;
   await client.query(

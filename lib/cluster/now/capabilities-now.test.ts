@@ -210,6 +210,7 @@ it.each([
 
 it('storage is down when the NFS server doesn’t answer, whatever the API says of claims', () => {
   expect(of('storage-io', { nfs: answered({ ...service, state: 'down' }, at) })).toBe('down nfsDown');
+  expect(of('storage-io', { nfs: answered({ ...service, state: 'limited' }, at) })).toBe('degraded nfsBehind');
   expect(of('storage-io', { nfs: nothingRead().nfs })).toBe('unknown asking');
 });
 

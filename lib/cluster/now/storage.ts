@@ -20,6 +20,7 @@ const volumes: Judge = ({ plan, readings: { objects, nfs } }) => {
   if (onNfs && !server) return unknown(id, [nfs]);
   const from = onNfs ? [objects, nfs] : [objects];
   if (server?.state === 'down') return say(id, from, 'down', 'nfsDown', { address: server.address });
+  if (server?.state === 'limited') return say(id, from, 'degraded', 'nfsBehind', { found: server.found });
   const wanted = storageClassOf(plan)?.name;
   if (wanted && !seen.classes.some(({ name }) => name === wanted))
     return say(id, from, 'down', 'classMissing', { name: wanted });

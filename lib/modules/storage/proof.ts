@@ -53,11 +53,18 @@ spec:
 /**
  * A StorageClass by use: a claim is bound, a pod on one node writes into its volume, and pods on every other node read what it wrote.
  * All of it is removed; for which nodes and which class that was proved is kept.
+ *
+ * @param needs steps that make the class
+ * @param source a word for where its volumes are, when the class itself doesn't say it
  */
-/** @param needs steps that make the class */
-export function storageProof(target: ServiceTarget, storageClass: string, needs: string[]): Step {
+export function storageProof(
+  target: Pick<ServiceTarget, 'runner' | 'probeImage'>,
+  storageClass: string,
+  needs: string[],
+  source = '',
+): Step {
   const name = JSON.stringify(storageClass);
-  const key = `proof_key() { { kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid}{"\\n"}{end}' | sort; kubectl get storageclass ${name} -o 'jsonpath={.metadata.uid}'; } | sha256sum | cut -c1-64; }
+  const key = `proof_key() { { kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid}{"\\n"}{end}' | sort; kubectl get storageclass ${name} -o 'jsonpath={.metadata.uid}';${source && ` echo ${source};`} } | sha256sum | cut -c1-64; }
 proved_for() { kubectl -n ${storageNamespace} get configmap slipway-storage-proved -o 'jsonpath={.data.key}' --ignore-not-found; }`;
   return clusterStep(target, {
     action: 'nfs-proof',

@@ -84,10 +84,7 @@ test('each kind of storage, etcd, registry, database and Rainbond is named by it
       (kind) => (plan: Plan) => void Object.assign(plan, { rainbond: rainbondSchema.parse({ kind }) }),
     ),
   ];
-  expect(kinds.flatMap(choices)).toEqual([
-    ['ceph', 'storage.kind'],
-    ['rainbondEtcd', 'etcd.kind'],
-  ]);
+  expect(kinds.flatMap(choices)).toEqual([['ceph', 'storage.kind']]);
 });
 
 test('hosts that run etcd apart from control planes do nothing else; a mixture is a rule’s to refuse', () => {
@@ -103,7 +100,7 @@ test('a jump host and a service role are found on their host', () => {
   expect(
     choices(({ hosts }) => {
       (hosts[1] as PlanHost).ssh.via = [{ address: '10.0.0.1', port: 22, user: 'ops', credential: 'k' }];
-      (hosts[2] as PlanHost).roles.push('nfs-secondary');
+      (hosts[2] as PlanHost).roles.push('ceph');
     }),
   ).toEqual([['serviceRole', 'hosts.2.roles']]);
 });

@@ -1,6 +1,5 @@
 import { sections, storedOnly } from '@/lib/modules/choices';
 import { firstNetwork, isStoredOnly } from '@/lib/modules/of-plan';
-import { oneNfsServer } from '@/lib/modules/storage/nfs-server/rules';
 import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import { type Found, rule } from '@/lib/plan/rule';
 import { setCni } from './kubernetes';
@@ -21,8 +20,6 @@ export const planUnsupported = rule('plan.unsupported', 'hosts', ({ plan }) => {
     const choice = storedOnly[section][plan[section].kind];
     if (choice) say(choice, `${section}.kind`, { section });
   }
-  if (plan.storage.kind === 'nfs-server' && plan.storage.mode !== 'single')
-    say('nfsPair', 'storage.mode', { section: 'storage', fix: oneNfsServer.offer({}) });
   const shared = etcdHostsOf(plan).filter(({ roles }) => roles.length > 1);
   if (shared.length > 0) say('etcdShared', 'hosts', { hosts: shared.map((host) => host.name) });
   plan.hosts.forEach((host, index) => {

@@ -74,7 +74,7 @@ export const planHostLeftover = hostRule('plan.host.leftover', ({ leftovers }) =
 );
 
 /** Who listens on those ports once this plan is installed: their ports are taken because they are theirs. */
-const own = /^(kube|etcd|containerd|flanneld|keepalived|calico|cilium|nginx|openresty|apisix|rbd|rke2|k3s)/;
+const own = /^(kube|etcd|containerd|flanneld|keepalived|calico|cilium|nginx|openresty|apisix|rbd|rsync|rke2|k3s)/;
 
 /** A port of the host's roles that another program has: what needs it would not start, and say only "address in use". */
 export const planHostPort = hostRule('plan.host.port', ({ listening }, host, { plan }) =>

@@ -40,7 +40,7 @@ export const storagePlans: Expectation[] = [
   },
   {
     name: 'a secondary is a copy: without the primary storage stops, and the last interval may be lost with its disk',
-    from: 'availability.md, NFS by lsyncd; review, point 3',
+    from: 'availability.md, NFS by copies; review, point 3',
     plan: buildPlan(['all', 'all nfs', 'all copy'], { ...outside, storage: pair }),
     fails: {
       '2': { 'storage-io': 'down', 'storage-data': 'up' },

@@ -150,9 +150,9 @@ const needed = ({ plan }: CheckContext, host: PlanHost) =>
     ({ use }) => !onExistingCluster(plan) || use === 'gateway' || use === 'nfs' || use === 'mysql',
   );
 
-/** On a host that a run of this plan has installed: kubelet, what runs in pods, and the pod network's VXLAN, which is the kernel's. */
+/** On a host that a run of this plan has installed: kubelet, what runs in pods, the NFS secondary, and the pod network's VXLAN, which is the kernel's. */
 const ofCluster = ({ inPod, unit, process, use }: Listener & { use: string }) =>
-  inPod || unit === 'kubelet.service' || (use === 'pods' && process === '');
+  inPod || ['kubelet.service', 'slipway-nfs-receive.service'].includes(unit) || (use === 'pods' && process === '');
 
 const localFree: HostCheck = {
   ...common,

@@ -83,7 +83,7 @@ fi
 dpkg-query -W -f '\${db:Status-Abbrev} \${Package}\\n' | sed -n 's/^ii  *//p' > "$repository/installed"
 if needed=$(awk -F '\\t' -v wanted="\${missing[*]}" '${closure}' "$repository/installed" "$repository/index") &&
   # one sync at the end stands in for dpkg's after each file
-  xargs -L 1 dpkg --force-confold --force-unsafe-io -i <<< "$needed" 9>&- && sync -f /usr /var/lib/dpkg; then
+  xargs -r -L 1 dpkg --force-confold --force-unsafe-io -i <<< "$needed" 9>&- && sync -f /usr /var/lib/dpkg; then
   :
 else
   echo 'dpkg alone cannot do it; asking apt'
@@ -239,8 +239,16 @@ export function nfsClientPackage(bundle: BundleIndex, host: PackageHost, needs: 
 }
 
 /** Where the plan's own NFS server is. */
-export function nfsServerPackage(bundle: BundleIndex, host: PackageHost, needs: string[]): Step {
-  return packageStep({ bundle }, host, 'nfs-server', toolsOfStep['nfs-server'], needs, 4, 'storage');
+export function nfsServerPackage(bundle: BundleIndex, host: PackageHost, inPair: boolean, needs: string[]): Step {
+  return packageStep(
+    { bundle },
+    host,
+    'nfs-server',
+    toolsOfStep[inPair ? 'nfs-pair' : 'nfs-server'],
+    needs,
+    4,
+    'storage',
+  );
 }
 
 /** Where Longhorn attaches volumes, and kubelet mounts them. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Plan } from '@/lib/plan/schema';
-import { withPrimary } from '@/lib/plan/with-primary';
+import { withPrimaries } from '@/lib/plan/with-primary';
 import { compile } from '@/lib/runbook/compile';
 import { runWith } from '@/lib/runbook/kubernetes/testing-host';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
@@ -13,15 +13,15 @@ const { plan, facts } = goldenInput('mysql-pair');
 
 test('a switch swaps the two roles, and nothing else is a switch', () => {
   const roles = ({ hosts }: Plan) => hosts.map((host) => host.roles.filter((role) => role.startsWith('mysql')));
-  expect(roles(withPrimary(plan, 'node-2'))).toEqual([['mysql-replica'], ['mysql-primary'], []]);
-  for (const name of ['node-1', 'node-3', null]) expect(withPrimary(plan, name)).toBe(plan);
+  expect(roles(withPrimaries(plan, { mysqlPrimary: 'node-2' }))).toEqual([['mysql-replica'], ['mysql-primary'], []]);
+  for (const name of ['node-1', 'node-3', null]) expect(withPrimaries(plan, { mysqlPrimary: name })).toBe(plan);
 });
 
 test('an install after a switch has the same manifests, so no server starts again', () => {
   const files = (of: Plan) =>
     compile(of, facts, goldenBundle()).steps.find(({ action }) => action === 'mysql-pair')?.files;
   expect(files(plan)).toHaveLength(2);
-  expect(files(withPrimary(plan, 'node-2'))).toEqual(files(plan));
+  expect(files(withPrimaries(plan, { mysqlPrimary: 'node-2' }))).toEqual(files(plan));
 });
 
 describe('the keeper', () => {

@@ -7,6 +7,7 @@ import type { ServiceTarget } from '@/lib/runbook/service-target';
 import type { Steps } from '../../module';
 import { storageNamespace } from '../names';
 import { storageProof, storageProofNamespace } from '../proof';
+import { rootName } from './manifests';
 import { nfsProvisioner } from './provisioner';
 
 /** The rules refuse anything else before; this is for plans that were not held against them: the texts stand in scripts and YAML. */
@@ -41,7 +42,7 @@ export function nfsVolumes(
     ...needs,
   ]);
   return {
-    steps: [...clients, provisioner, storageProof(target, storage.storageClass, [provisioner.id])],
+    steps: [...clients, provisioner, storageProof(target, storage.storageClass, [provisioner.id], rootName(storage))],
     namespaces: [storageNamespace, storageProofNamespace],
   };
 }

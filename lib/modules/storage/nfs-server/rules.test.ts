@@ -1,19 +1,20 @@
 import { describe } from 'vitest';
-import { oneNfsServer, planStorageSingle } from '@/lib/modules/storage/nfs-server/rules';
+import { oneNfsServer, planStoragePair, planStorageSingle } from '@/lib/modules/storage/nfs-server/rules';
 import { testFix } from '@/lib/plan/fixes/testing';
 import { testRule } from '@/lib/plan/rules/testing';
-import { rainbondSchema, storageSchema } from '@/lib/plan/schema';
+import { type Plan, rainbondSchema, storageSchema } from '@/lib/plan/schema';
 
 describe('one-nfs-server', () => {
   testFix(oneNfsServer, [
     {
       title: 'a pair is left with its first server',
       plan: (plan) => {
+        plan.kubernetes.distribution = 'existing';
         plan.storage = storageSchema.parse({ kind: 'nfs-server', mode: 'primary-secondary' });
         plan.hosts[0]?.roles.push('nfs-primary');
         plan.hosts[1]?.roles.push('nfs-secondary');
       },
-      rule: 'plan.unsupported',
+      rule: 'plan.storage.pair',
       path: 'storage.mode',
       says: 'Use one NFS server',
       gives: ({ hosts }) =>
@@ -71,6 +72,23 @@ describe('plan.storage.single', () => {
         findings: [
           { severity: 'warn', hosts: ['node-1'], path: 'storage.kind', values: { host: 'node-1', console: 'no' } },
         ],
+      },
+    ],
+  });
+});
+
+describe('plan.storage.pair', () => {
+  const pair = (distribution: 'kubeadm' | 'existing') => (plan: Plan) => {
+    plan.kubernetes.distribution = distribution;
+    plan.storage = storageSchema.parse({ kind: 'nfs-server', mode: 'primary-secondary' });
+  };
+  testRule(planStoragePair, {
+    accepted: [{ title: 'on a cluster that Slipway makes', plan: pair('kubeadm') }],
+    rejected: [
+      {
+        title: 'on one that exists',
+        plan: pair('existing'),
+        findings: [{ severity: 'block', path: 'storage.mode', values: {}, fix: 'one-nfs-server' }],
       },
     ],
   });

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { fix } from '@/lib/plan/fixes/fix';
+import { hasNfsPair } from '@/lib/plan/nfs-volumes';
 import { rule } from '@/lib/plan/rule';
 import { hostsWithRole } from '@/lib/plan/schema';
+import { onExistingCluster } from '../../of-plan';
 
-/** A pair opens in stored plans; one server can be installed. */
 export const oneNfsServer = fix('one-nfs-server', z.strictObject({}), ({ storage, hosts }) => {
   if (storage.kind !== 'nfs-server' || storage.mode === 'single') return false;
   storage.mode = 'single';
@@ -27,4 +28,11 @@ export const planStorageSingle = rule('plan.storage.single', 'storage', ({ plan 
   ];
 });
 
-export default [planStorageSingle];
+/** Its switch relies on kube-proxy, and on SSH to every node. */
+export const planStoragePair = rule('plan.storage.pair', 'storage', ({ plan }) =>
+  hasNfsPair(plan) && onExistingCluster(plan)
+    ? [{ severity: 'block', path: 'storage.mode', fix: oneNfsServer.offer({}) }]
+    : [],
+);
+
+export default [planStorageSingle, planStoragePair];

@@ -11,6 +11,6 @@ export default z.object({
   storageClass: z.string().default('nfs-client'),
   /** Image of nfs-subdir-external-provisioner with its tag; '' means the bundle's, or its makers'. */
   provisionerImage: z.string().default(''),
-  /** Seconds between two copies to the secondary: what a switch may lose (lsyncd's default delay is 15). */
+  /** Seconds from the end of a copy to the secondary until the next one begins. */
   syncSeconds: z.number().int().min(1).max(3600).default(15),
 });

@@ -60,3 +60,8 @@ echo "code $code"`;
   const env = { ...process.env, STATE: state, EXPORTS: exports };
   expect(execFileSync('bash', ['-c', script], { env, encoding: 'utf8' })).toBe(`${says}code ${code}\n`);
 });
+
+test('a class is proved again when its volumes come from another server', () => {
+  const [one, pair] = ['nfs-server', 'nfs-pair'].map((name) => stepOf(goldenRunbook(name), 'nfs-proof').observe);
+  expect(one).not.toBe(pair);
+});

@@ -14,7 +14,8 @@ const clients: Record<string, (from: PlanHost, port: number) => boolean> = {
   kubelet: (from, port) => port === 10250 && isNode(from),
   pods: (from) => isNode(from),
   gateway: () => true,
-  nfs: (from) => isNode(from) || from.roles.includes('nfs-primary') || from.roles.includes('nfs-secondary'),
+  nfs: (from, port) =>
+    (port === 2049 && isNode(from)) || from.roles.includes('nfs-primary') || from.roles.includes('nfs-secondary'),
   mysql: (from) => isNode(from) || from.roles.includes('mysql-primary') || from.roles.includes('mysql-replica'),
 };
 /** What every node of a pair of nodes must reach: the only uses that are sampled. */

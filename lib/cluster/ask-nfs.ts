@@ -1,0 +1,35 @@
+import type { HostConnection } from '@/lib/hosts/connection';
+import { hasNfsPair } from '@/lib/plan/nfs-volumes';
+import { hostsWithRole, type Plan } from '@/lib/plan/schema';
+import { NoConnection, reach } from '@/lib/preflight/probes/services/reach';
+import { scriptFile } from '@/lib/text/script-file';
+import type { ControlPlaneRoute } from './control-plane-route';
+import type { ServiceReading } from './readings';
+
+/** '' when its port answers. */
+async function whySilent(connection: HostConnection, server: string, signal: AbortSignal): Promise<string> {
+  try {
+    (await reach(connection, server, 2049, { signal })).destroy();
+    return '';
+  } catch (error) {
+    if (error instanceof NoConnection) return error.found;
+    throw error;
+  }
+}
+
+/** Whether an NFS server answers, and `limited` for a pair whose secondary gets no copies. What it exports is preflight's to look at. */
+export async function askNfs(
+  route: Pick<ControlPlaneRoute, 'use' | 'on'>,
+  plan: Plan,
+  server: string,
+  signal: AbortSignal,
+): Promise<ServiceReading> {
+  const [primary] = hasNfsPair(plan) ? hostsWithRole(plan, 'nfs-primary') : [];
+  const known = { address: primary?.name ?? server, ms: null };
+  const silent = await route.use((host) => whySilent(host, server, signal));
+  if (silent) return { ...known, state: 'down', found: silent };
+  if (!primary) return { ...known, state: 'up', found: '' };
+  const script = `${scriptFile('lib/modules/storage/nfs-server/copy-state.sh')}\nin_step || true`;
+  const found = (await route.on(primary.name, (host) => host.must(script, { deadlineMs: 15_000, signal }))).trim();
+  return { ...known, state: found ? 'limited' : 'up', found };
+}

@@ -1,0 +1,8 @@
+#!/bin/bash
+# `in_step`: 0 when the primary's last copy was whole, else why not.
+in_step() {
+  local state=/var/lib/slipway/nfs
+  systemctl is-active --quiet slipway-nfs-copy.service || { echo 'slipway-nfs-copy.service does not run'; return 1; }
+  [ ! -f $state/problem ] || { cat $state/problem; return 1; }
+  [ -f $state/copied ] || { echo 'the first copy has not ended yet'; return 1; }
+}

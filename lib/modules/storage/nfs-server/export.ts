@@ -1,0 +1,42 @@
+import type { Step } from '@/lib/runbook/runbook';
+import { file, filesInPlace, step } from '@/lib/runbook/step';
+import { quote } from '@/lib/text/quote';
+
+/**
+ * An export for the plan’s hosts alone: pods’ volumes are mounted by their node. Programs in pods give their folders to users of
+ * their own, which needs root's rights (`no_root_squash`).
+ */
+export const exportLine = (path: string, clients: string[], ...more: string[]): string =>
+  `"${path}" -${['rw,sync,no_subtree_check,no_root_squash', ...more].join(',')} ${clients.join(' ')}\n`;
+
+/** On one host alone. It may have been part of a pair, whose copies must not overwrite it. */
+export function nfsExport(host: string, path: string, clients: string[], needs: string[]): Step {
+  const files = [file('/etc/exports.d/slipway.exports', '0644', exportLine(path, clients))];
+  const role = '/var/lib/slipway/nfs/role';
+  const exported = `exported() {
+  systemctl is-active --quiet nfs-server.service || { echo 'The NFS server does not run: see journalctl -u nfs-server'; return 1; }
+  exportfs -s | awk -v path=${quote(path)} '$1 == path { found = 1 } END { exit !found }' || { echo ${quote(path)}' is not exported'; return 1; }
+}`;
+  return step({
+    action: 'nfs-export',
+    host,
+    phase: 'storage',
+    needs,
+    files,
+    observe: `${filesInPlace(files)}
+${exported}
+[ ! -f ${role} ] && exported >/dev/null 2>&1 || exit 1`,
+    act: `modprobe nfsd || { echo 'The kernel has no NFS server (module nfsd)' >&2; exit 1; }
+mkdir -p ${quote(path)}
+if [ -f ${role} ]; then
+  systemctl disable --now --quiet slipway-nfs-copy.service slipway-nfs-receive.service
+  rm ${role}
+fi
+systemctl enable --now nfs-server.service
+exportfs -ra`,
+    verify: `${exported}
+exported >&2
+echo 'The hosts of the plan may mount '${quote(path)}`,
+    estimateSeconds: 3,
+  });
+}

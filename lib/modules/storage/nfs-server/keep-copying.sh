@@ -1,0 +1,13 @@
+#!/bin/bash
+# The service of the primary: a copy, a pause, and so on. Why the last one failed stays in a file, for the cluster's page.
+: "${seconds?between the end of a copy and the next}"
+. lib/modules/storage/nfs-server/copy.sh
+
+while true; do
+  if said=$(copy_once 2>&1); then
+    rm -f $state/problem
+  elif [ "$said" != "$(cat $state/problem 2> /dev/null)" ]; then
+    echo "$said" | tee $state/problem
+  fi
+  sleep "$seconds"
+done

@@ -1,0 +1,19 @@
+#!/bin/bash
+# Makes this host the primary of a new pair, or gives the one that it is its new settings.
+: "${secondary?its name}"
+. lib/runbook/wait-for.sh
+. lib/modules/storage/nfs-server/roles.sh
+. lib/modules/storage/nfs-server/copy.sh
+
+mkdir -p "$path" $state
+if [ ! -s "$mark" ]; then
+  wait_for 60 "$secondary to take copies" their_mark
+  if [ -s $state/theirs ]; then
+    echo "$secondary has the volumes of the pair, and $path here doesn't. Mount their disk and retry; if it is lost, run Switch NFS to $secondary" >&2
+    exit 1
+  fi
+  note "$mark" "$(cat /proc/sys/kernel/random/uuid)"
+fi
+[ -f $state/since ] || note $state/since "$(date +%s)"
+systemctl daemon-reload
+lead

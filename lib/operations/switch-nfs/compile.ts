@@ -1,0 +1,104 @@
+import { deploymentName, rootName } from '@/lib/modules/storage/external-nfs/manifests';
+import { storageNamespace } from '@/lib/modules/storage/names';
+import { type Pair, peerOf, roleFunctions } from '@/lib/modules/storage/nfs-server/pair';
+import { nfsService } from '@/lib/modules/storage/nfs-server/service';
+import { storageProof } from '@/lib/modules/storage/proof';
+import { nfsVolumesOf } from '@/lib/plan/nfs-volumes';
+import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
+import { withoutMilestones } from '@/lib/runbook/milestones';
+import { type Runbook, runbookSchema } from '@/lib/runbook/runbook';
+import { scriptHead, step, waitFor } from '@/lib/runbook/step';
+import { scriptFile } from '@/lib/text/script-file';
+import { clusterRunner } from '../cluster-runner';
+
+const kind = 'switch-nfs';
+const script = (name: string, parameters: Record<string, string>) =>
+  scriptFile(`lib/operations/switch-nfs/${name}.sh`, parameters);
+
+export type Switch = Pair & {
+  /** Nothing is done on the primary. */
+  gone: boolean;
+  /** A control plane. */
+  runner: PlanHost;
+  /** Nodes that answer. */
+  nodes: PlanHost[];
+};
+
+/** The primary hands over, the secondary serves, the volumes' address leads there, and pods mount anew. */
+export function compileNfsSwitch({ plan, storage, primary, secondary, gone, runner, nodes }: Switch): Runbook {
+  const { path, storageClass } = storage;
+  const volumes = nfsVolumesOf(plan);
+  if (!volumes) throw new Error('the plan has no NFS server');
+  const address = volumes.server;
+  const roles = roleFunctions(path);
+  const target = { runner: clusterRunner(plan, runner), probeImage: 'docker.io/library/busybox:1.35' };
+  const api = step({
+    ...{ action: 'switch-nfs-look', host: runner.name, phase: kind, needs: [] },
+    observe: 'exit 1',
+    act: "echo 'Asking the API'",
+    verify: `kubectl get --raw /readyz > /dev/null || { echo 'A switch needs the API of the cluster. Bring it back first' >&2; exit 1; }`,
+    estimateSeconds: 1,
+  });
+  const handOver = (gone ? [] : [primary]).map(({ name }) =>
+    step({
+      ...{ action: 'switch-nfs-hand-over', host: name, phase: kind, needs: [api.id] },
+      observe: `${roles}\nfollows > /dev/null || exit 1`,
+      act: script('hand-over', { path, peer: peerOf(secondary) }),
+      verify: `${roles}\nfollows >&2\necho '${secondary.name} has all that this host had'`,
+      deadlineSeconds: { act: 7200 },
+      estimateSeconds: 5,
+    }),
+  );
+  const lead = step({
+    ...{ action: 'switch-nfs-lead', host: secondary.name, phase: kind, needs: [api, ...handOver].map(({ id }) => id) },
+    observe: 'exit 1',
+    act: `${roles}
+[ "$(role)" = primary ] || [ -f "$path/.slipway-copied" ] || { echo 'This host has no whole copy of the volumes' >&2; exit 1; }
+note $state/since "$(date +%s)"
+lead`,
+    verify: `${roles}\nleads >&2\necho 'This host serves the volumes'`,
+    estimateSeconds: 3,
+  });
+  const service = { ...nfsService(target, address, secondary, [lead.id]), phase: kind };
+  const [old, own] = [internalAddressOf(primary), internalAddressOf(secondary)];
+  const connections = `${script('connections', { address, old, new: own })}\n${waitFor}`;
+  const rerouted = nodes.map(({ name }) =>
+    step({
+      ...{ action: 'switch-nfs-connections', host: name, phase: kind, needs: [service.id] },
+      observe: 'exit 1',
+      act: `${connections}\nwait_for 180 kube-proxy reroute`,
+      verify: `${connections}\nrerouted >&2\necho 'This node reaches ${secondary.name}'`,
+      estimateSeconds: 2,
+    }),
+  );
+  const pods = step({
+    ...{ action: 'switch-nfs-pods', host: runner.name, phase: kind, needs: [service, ...rerouted].map(({ id }) => id) },
+    observe: 'exit 1',
+    act: script('restart-pods', { address, gone: gone ? primary.name : '' }),
+    verify: `${waitFor}
+provisions() {
+  local pods
+  pods=$(kubectl -n ${storageNamespace} get pods -l app=${deploymentName} -o 'jsonpath={range .items[*]}{.metadata.deletionTimestamp}={.status.phase} {end}') || return 1
+  [[ " $pods" == *' =Running '* ]] || { echo 'none of its new pods runs yet'; return 1; }
+}
+wait_for 600 'the provisioner' provisions
+echo 'Pods mount their volumes from ${secondary.name}'`,
+    deadlineSeconds: { act: 1800, verify: 630 },
+    estimateSeconds: 20,
+  });
+  // Proved for these nodes before, but with the other server.
+  const proof = {
+    ...storageProof(target, storageClass, [pods.id], rootName(volumes)),
+    phase: 'verify',
+    observe: `${scriptHead}exit 1\n`,
+  };
+  const steps = withoutMilestones([api, ...handOver, lead, service, ...rerouted, pods, proof]);
+  return runbookSchema.parse({
+    ...{ formatVersion: 1, kind, plan: plan.name, phases: [{ id: kind }, { id: 'verify' }], secrets: [], watch: null },
+    hosts: plan.hosts
+      .filter(({ name }) => steps.some(({ host }) => host === name))
+      .map(({ name, address, roles }) => ({ name, address, roles })),
+    steps,
+    nfsPrimary: secondary.name,
+  });
+}

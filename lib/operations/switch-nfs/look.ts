@@ -1,0 +1,38 @@
+import { connect } from '@/lib/hosts/connect';
+import { HostError } from '@/lib/hosts/error';
+import { targetOf } from '@/lib/hosts/target-of';
+import { roleFunctions } from '@/lib/modules/storage/nfs-server/pair';
+import type { PlanHost } from '@/lib/plan/schema';
+
+/** What a host of the pair says of itself; `problem`: why it could not be asked. */
+export type Part =
+  | { problem: string }
+  | {
+      problem?: never;
+      /** `primary`, `secondary`, or '' for a host that was installed anew. */
+      role: string;
+      /** Its folder has the pair's mark. */
+      hasVolumes: boolean;
+      /** When the newest whole copy that it got began, seconds since the epoch; 0 without one. */
+      copied: number;
+    };
+
+const patienceMs = 5_000;
+
+/** Changes nothing. */
+export async function partOf(host: PlanHost, path: string): Promise<Part> {
+  const script = `${roleFunctions(path)}
+echo "$(role),$([ ! -s "$path/.slipway-pair" ] || echo yes),$(stat -c %Y "$path/.slipway-copied" 2> /dev/null || true)"`;
+  try {
+    const connection = await connect(await targetOf(host), { timeoutMs: patienceMs, patienceMs });
+    try {
+      const [role = '', volumes, copied] = (await connection.must(script, { deadlineMs: 20_000 })).trim().split(',');
+      return { role, hasVolumes: volumes === 'yes', copied: Number(copied) || 0 };
+    } finally {
+      connection.close();
+    }
+  } catch (error) {
+    if (error instanceof HostError) return { problem: error.code };
+    throw error;
+  }
+}

@@ -1,0 +1,21 @@
+import { z } from 'zod';
+import { hasNfsPair } from '@/lib/plan/nfs-volumes';
+import type { Operation } from '../operation';
+
+/** The secondary of the NFS pair becomes the primary. */
+export const switchNfs = {
+  name: 'switch-nfs',
+  permission: 'run:start',
+  form: z.object({
+    /** The primary is switched off, or has lost the volumes: nothing is done there. */
+    gone: z.enum(['yes', 'no']).default('no'),
+  }),
+  danger: 'typed',
+  back: 'cluster',
+  offered: ({ plan }) => hasNfsPair(plan),
+  leaves: 'other-primary',
+  outcome: ({ planId, steps }) => ({
+    values: { host: steps.find(({ action }) => action === 'switch-nfs-lead')?.host ?? '' },
+    next: `/plans/${planId}/cluster`,
+  }),
+} satisfies Operation;

@@ -1,0 +1,48 @@
+import { expect, test, vi } from 'vitest';
+import type { PlanHost } from '@/lib/plan/schema';
+import { goldenInput } from '@/lib/runbook/testing';
+import type { Part } from './look';
+import { prepareNfsSwitch } from './prepare';
+
+const { plan } = goldenInput('switch-nfs');
+let parts: Record<string, Part> = {};
+vi.mock('@/lib/cluster/installed', () => ({ installedOf: async () => ({ plan, revision: 3 }) }));
+vi.mock('./look', () => ({ partOf: async ({ name }: PlanHost) => parts[name] }));
+// The primary is the only control plane there, and answers for it.
+vi.mock('../reached-host', () => ({ reach: async () => '' }));
+
+const primary = { role: 'primary', hasVolumes: true, copied: 0 };
+const secondary = { role: 'secondary', hasVolumes: true, copied: 1_800_000_000 };
+const empty = { role: '', hasVolumes: false, copied: 0 };
+const silent = { problem: 'timeout' };
+const prepared = (old: Part, next: Part, gone: 'yes' | 'no') => {
+  parts = { 'node-1': old, 'node-2': next };
+  return prepareNfsSwitch('p', { gone });
+};
+
+test.each<[string, Part, Part, 'yes' | 'no']>([
+  ['unreachable', primary, silent, 'no'],
+  ['no-copy', silent, empty, 'yes'],
+  ['no-copy', silent, { ...secondary, copied: 0 }, 'yes'],
+  ['other-unreachable', silent, secondary, 'no'],
+  ['still-there', primary, secondary, 'yes'],
+  ['other-empty', empty, secondary, 'no'],
+  ['not-following', primary, primary, 'no'],
+])('nothing starts, and %s is why', async (code, ...asked) => {
+  expect(await prepared(...asked)).toMatchObject({ runbook: null, why: { code } });
+});
+
+test.each<[string, string, Part, Part, 'yes' | 'no']>([
+  ['both are well', 'what.orderly', primary, secondary, 'no'],
+  ['a hand-over broke off', 'what.orderly', secondary, primary, 'no'],
+  ['the primary is off', 'what.since', silent, secondary, 'yes'],
+  ['the primary has a new disk', 'what.since', empty, secondary, 'yes'],
+  ['the secondary never followed', 'what.own', silent, primary, 'yes'],
+])('when %s the page says %s', async (_, text, old, next, gone) => {
+  const { runbook, sections } = await prepared(old, next, gone);
+  expect(runbook?.nfsPrimary).toBe('node-2');
+  expect(runbook?.steps.some(({ action }) => action === 'switch-nfs-hand-over')).toBe(gone === 'no');
+  const [lost] = (await sections?.())?.[1]?.lines ?? [];
+  expect(lost?.text).toBe(text);
+  if (text === 'what.since') expect(lost?.values?.at).toBe('2027-01-15 08:00:00 UTC');
+});

@@ -1,0 +1,20 @@
+#!/bin/bash
+# Pods with a volume of the pair start again: what they have mounted means nothing to the other server.
+: "${address?that volumes name}"
+: "${gone?name of a node that is off, or empty}"
+
+claims=$(kubectl get persistentvolumes -o "jsonpath={range .items[?(@.spec.nfs.server==\"$address\")]}{.spec.claimRef.namespace}/{.spec.claimRef.name} {end}")
+pods=$(kubectl get pods --all-namespaces --field-selector 'status.phase!=Succeeded,status.phase!=Failed,spec.nodeName!=' \
+  -o 'jsonpath={range .items[*]}{.metadata.namespace} {.metadata.name} {.spec.nodeName} by={.metadata.ownerReferences[?(@.controller==true)].kind} {.spec.volumes[*].persistentVolumeClaim.claimName}{"\n"}{end}' |
+  awk -v claims="$claims" 'BEGIN { split(claims, all, " "); for (i in all) ours[all[i]] } { for (i = 5; i <= NF; i++) if (($1 "/" $i) in ours) { print $1, $2, $3, $4; next } }')
+while read -r namespace pod node maker; do
+  [ -n "$pod" ] || continue
+  if [ "$maker" = by= ]; then
+    echo "Pod $namespace/$pod has no controller, and stays: its volume works when you make it again"
+  elif [ "$node" = "$gone" ]; then
+    # or a StatefulSet would wait for that node
+    kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --force --grace-period=0 --wait=false 2> /dev/null
+  else
+    kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --wait=false
+  fi
+done <<< "$pods"
