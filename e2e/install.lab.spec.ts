@@ -2,6 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { Report } from '@/lib/preflight/result';
+import { startWriting } from './api-writer';
 import { breakOff } from './break-off';
 import { type RunningConsole, startConsole } from './console';
 import {
@@ -34,6 +35,7 @@ import {
 } from './operations';
 import { processors } from './processors';
 import { endsWell, expectWholeLog, lastStored, linesInPage, readLikeAPerson, scrollUpAndBack } from './run-log';
+import type { Writer } from './writer';
 
 /**
  * The whole way: three bare hosts become a highly available cluster from the browser, while the console is killed in the middle and
@@ -353,11 +355,18 @@ test('certificates that end tomorrow are renewed from the cluster’s page, thou
   expect(await lab.votingMembers()).toBe(3);
 });
 
+/** It writes from before the snapshot until after the restore. */
+let writer: Writer;
+let beforeSnapshot = 0;
+
 test('a snapshot of etcd comes to the console, and can’t be read there or on a host', async () => {
   // From here on hosts mostly wait for each other.
   processors.release();
   const secret = 'whoever-reads-this-has-the-snapshot';
   await lab.kubectl('node1', `create secret generic before --from-literal=word=${secret}`);
+  writer = await startWriting(kubeconfig);
+  await expect.poll(writer.last).toBeGreaterThan(0);
+  beforeSnapshot = writer.last();
   const row = await backUpEtcd(page, planAddress(page));
   await expect(row).toContainText(/\d+\.\d+\.\d+/);
   const folder = path.join(running.dataDir, 'snapshots', planAddress(page).split('/').at(-1) ?? '');
@@ -370,7 +379,7 @@ test('a snapshot of etcd comes to the console, and can’t be read there or on a
     expect(await lab.ssh(name, `grep -rlF ${secret} /var/lib/slipway /run/slipway /tmp /root || true`)).toBe('');
 });
 
-test('etcd is wrecked on every host; the whole cluster goes back to the snapshot, and works', async () => {
+test('etcd is wrecked on every host; the whole cluster goes back to the snapshot, and a client loses only what it wrote in between', async () => {
   await lab.kubectl('node1', 'create configmap later --from-literal=a=b');
   await lab.kubectl('node1', 'delete secret before');
   for (const { name } of facts.hosts)
@@ -379,8 +388,15 @@ test('etcd is wrecked on every host; the whole cluster goes back to the snapshot
       'pkill -STOP -x etcd; shred -n 1 -s 1M /var/lib/etcd/member/{snap/db,wal/*.wal}; pkill -KILL -x etcd',
     );
   await expect.poll(() => lab.apiReady(facts)).toBe(false);
+  const beforeWreck = writer.last();
   await startRestore(page, planAddress(page), 'lab');
   await ends(page.getByText('The cluster is as the snapshot had it'), 40);
+  await expect.poll(writer.last).toBeGreaterThan(beforeWreck);
+  const { silentMs, lost } = await writer.stop();
+  console.log(`restore: ${silentMs} ms without writes; ${lost.length} that came after the snapshot are gone`);
+  // As the page of the restore says.
+  expect(lost).toContain(beforeWreck);
+  expect(lost.filter((id) => id <= beforeSnapshot || id > beforeWreck)).toEqual([]);
   const there = await lab.kubectl('node1', 'get secrets,configmaps -n default -o name');
   expect(there).toContain('secret/before');
   expect(there).not.toContain('configmap/later');

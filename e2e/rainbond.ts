@@ -20,7 +20,8 @@ const suffix = 'apps.lab.example';
 export async function startMysql(): Promise<string> {
   await lab.run('up', mysql.node);
   await lab.run('service', mysql.node, 'mysql', 'good');
-  const host = (await lab.facts(4)).hosts.find(({ name }) => name === mysql.node);
+  const { hosts }: LabFacts = JSON.parse(await lab.run('plan'));
+  const host = hosts.find(({ name }) => name === mysql.node);
   if (!host) throw new Error(`the lab has no ${mysql.node}`);
   return host.address;
 }

@@ -8,8 +8,6 @@ import {
   applicationVip,
   bundledImage,
   deployApplication,
-  mysql,
-  noCause,
   planRainbond,
   pollEntry,
   rainbondRuns,
@@ -76,35 +74,6 @@ async function start(): Promise<void> {
   await expect(button).toBeEnabled({ timeout: 60_000 });
   await startTyped(page, 'Upgrade Rainbond…', 'lab', 'Upgrade lab');
 }
-
-/** Faults of the stand-in, and the cause that each has to be told as; the database's is MySQL's own. */
-const switched = (fault: string) => (state: 'on' | 'off') => lab.rainbond(fault, state);
-const faults: Record<string, (state: 'on' | 'off') => Promise<unknown>> = {
-  'image-pull': switched('image'),
-  memory: switched('memory'),
-  crash: switched('crash'),
-  scheduling: switched('selector'),
-  probe: switched('probe'),
-  dns: switched('dns'),
-  database: async (state) => {
-    await lab.run('service', mysql.node, 'mysql', state === 'on' ? 'no-login' : 'good');
-    await lab.kubectl('node1', '-n rbd-system delete pod -l name=rbd-app-ui --wait=false');
-  },
-};
-
-test('the cluster page says why a part of Rainbond is down within half a minute of its first sign', async () => {
-  test.setTimeout(20 * 60_000);
-  await page.goto(`${plan}/cluster`);
-  for (const [cause, turn] of Object.entries(faults)) {
-    await noCause(page);
-    await turn('on');
-    const on = Date.now();
-    await expect(page.locator(`[data-cause="${cause}"]`).first()).toBeVisible({ timeout: 60_000 });
-    console.log(`${cause} told after ${((Date.now() - on) / 1000).toFixed(1)} s`);
-    await turn('off');
-  }
-  await noCause(page);
-});
 
 test('the page says which release comes, that the database needs a backup, and where the way back ends', async () => {
   test.setTimeout(3 * 60_000);

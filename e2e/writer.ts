@@ -11,6 +11,8 @@ export type Written = {
 };
 
 export type Writer = {
+  /** The number of the newest write that was acknowledged; -1 before the first. */
+  last: () => number;
   /** Waits for twenty more writes. */
   goesOn: () => Promise<void>;
   stop: () => Promise<Written>;
@@ -40,6 +42,7 @@ export function keepWriting(pauseMs: number, store: Store): Writer {
     }
   })();
   return {
+    last: () => acknowledged.at(-1) ?? -1,
     goesOn: () =>
       expect.poll(() => acknowledged.length, { timeout: 8 * 60_000 }).toBeGreaterThan(acknowledged.length + 20),
     async stop() {

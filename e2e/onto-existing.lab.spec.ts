@@ -1,0 +1,160 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, type Page, test } from '@playwright/test';
+import { type RunningConsole, startConsole } from './console';
+import {
+  acceptRisk,
+  artifacts,
+  createOwner,
+  install,
+  openStep,
+  pageErrors,
+  planAddress,
+  planOfExisting,
+  review,
+  saved,
+} from './journey';
+import { type LabFacts, lab } from './lab';
+import { picture } from './looks';
+import { choose, mysql, noCause, planRainbond, rainbondRuns, startMysql, uninstallRainbond } from './rainbond';
+
+/**
+ * A cluster that somebody made by hand becomes a plan, through one of its nodes by SSH, its API server answers the preflight, and Rainbond 5.17
+ * comes onto it: a Kubernetes outside its window, which a person keeps with a reason. Its stand-in meets the faults that the real one can't be told to have. SLIPWAY_E2E_CLUSTER=ready takes the lab's hosts with the
+ * cluster that is on them.
+ */
+test.describe.configure({ mode: 'serial' });
+
+const run = promisify(execFile);
+/** Three control planes, and a second install. Beside another cluster two processors have room for one, and a worker. */
+const inFull = process.env.SLIPWAY_E2E_EXISTING === '1';
+const nodes = inFull ? 3 : 2;
+let facts: LabFacts;
+let running: RunningConsole;
+let page: Page;
+let errors: string[];
+
+test.beforeAll(async ({ browser }) => {
+  await lab.run('bundle', 'standin');
+  if (process.env.SLIPWAY_E2E_CLUSTER === 'ready') facts = await lab.facts(nodes);
+  else {
+    facts = await lab.fresh(nodes);
+    const env = { ...process.env, LAB_BUNDLE: facts.bundle, LAB_CONTROL_PLANES: inFull ? '3' : '1' };
+    await run(
+      'bench/by-hand/cluster-up',
+      facts.hosts.map(({ address }) => address),
+      { env, maxBuffer: 2 ** 26 },
+    );
+  }
+  running = await startConsole();
+  page = await browser.newPage();
+  errors = pageErrors(page);
+  await createOwner(page, running.ownerLink);
+});
+test.afterAll(async () => {
+  if (process.env.SLIPWAY_E2E_KEEP) return;
+  await running?.stop(page);
+  await lab.run('down');
+});
+test.afterEach(() => {
+  expect(errors).toEqual([]);
+});
+
+test('its kubeconfig, through a node by SSH, becomes a plan', async () => {
+  await planOfExisting(page, facts, nodes);
+});
+
+test('its API server answers the preflight', async () => {
+  await page.goto(`${page.url().split('?')[0]}/preflight`);
+  await page
+    .getByRole('button', { name: /^Check/ })
+    .first()
+    .click();
+  await expect(page.getByRole('button', { name: /^Kubernetes API, API server: passed/ })).toBeVisible({
+    timeout: 150_000,
+  });
+  for (const { name } of facts.hosts)
+    await expect(page.getByRole('button', { name: new RegExp(`^${name}, Node is Ready: passed`) })).toBeVisible();
+});
+
+test('Rainbond 5.17 comes onto it, with its etcd client let into the cluster’s own etcd', async () => {
+  const database = await startMysql();
+  await lab.run('shared-storage');
+  // No step runs on the other nodes: a site has a registry for this, the lab brings the images by hand.
+  for (const { name } of facts.hosts.slice(1))
+    await run('bash', [
+      '-c',
+      `zstd -dc '${facts.bundle}/images/rainbond-5.17.3.tar.zst' | lab/lab ssh ${name} 'ctr -n k8s.io images import -'`,
+    ]);
+  await page.goto(planAddress(page));
+  for (const { name } of facts.hosts) {
+    const roles = page.getByRole('group', { name: `Roles of ${name}`, exact: true });
+    for (const role of ['gateway', 'build']) {
+      const button = roles.getByRole('button', { name: role, exact: true });
+      if ((await button.getAttribute('aria-pressed')) !== 'true') await button.click();
+    }
+  }
+  await planRainbond(page, facts, database, '5.17');
+  await acceptRisk(page, 'plan.versions.matrix', 'the lab has no older Kubernetes');
+  await artifacts(page, facts);
+  await review(page);
+  await install(page);
+  await rainbondRuns(page);
+  const secret = await lab.kubectl('node1', "-n rbd-system get secret rbd-etcd-secret -o 'jsonpath={.data}'");
+  for (const key of ['ca-file', 'cert-file', 'key-file']) expect(secret).toContain(key);
+});
+
+test('the cluster page says what is there', async () => {
+  await page.goto(`${planAddress(page)}/cluster`);
+  for (const id of ['kubernetes-api', 'database', 'rainbond-console'])
+    await expect(page.locator(`[data-capability="${id}"]`), id).toContainText('Up');
+  for (const { name } of facts.hosts) await expect(page.locator(`[data-node="${name}"]`)).toBeVisible();
+  await picture(page, 'lab-existing-cluster', { fullPage: true });
+});
+
+/** Faults of the stand-in, and the cause that each has to be told as; the database's is MySQL's own. */
+const switched = (fault: string) => (state: 'on' | 'off') => lab.rainbond(fault, state);
+const faults: Record<string, (state: 'on' | 'off') => Promise<unknown>> = {
+  'image-pull': switched('image'),
+  memory: switched('memory'),
+  crash: switched('crash'),
+  scheduling: switched('selector'),
+  probe: switched('probe'),
+  dns: switched('dns'),
+  database: async (state) => {
+    await lab.run('service', mysql.node, 'mysql', state === 'on' ? 'no-login' : 'good');
+    await lab.kubectl('node1', '-n rbd-system delete pod -l name=rbd-app-ui --wait=false');
+  },
+};
+
+test('the cluster page says why a part of Rainbond is down', async () => {
+  for (const [cause, turn] of Object.entries(faults)) {
+    await noCause(page);
+    await turn('on');
+    const on = Date.now();
+    await expect(page.locator(`[data-cause="${cause}"]`).first()).toBeVisible();
+    console.log(`${cause} told after ${((Date.now() - on) / 1000).toFixed(1)} s`);
+    await turn('off');
+  }
+  await noCause(page);
+});
+
+test('Rainbond is taken off again', async () => {
+  await uninstallRainbond(page, 'by-hand', 'node1', nodes);
+});
+
+test('it comes again with an etcd of its own, and gets no certificate for that of Kubernetes', async () => {
+  test.skip(!inFull, 'asked for by name: see CONTRIBUTING.md');
+  await page.goto(planAddress(page));
+  await openStep(page, 'Rainbond');
+  await page.getByRole('checkbox', { name: 'High availability (enableHA)' }).uncheck();
+  await openStep(page, 'etcd');
+  await choose(page, /etcd/, /^Rainbond’s own/);
+  await saved(page);
+  await review(page);
+  await install(page);
+  await rainbondRuns(page);
+  const there = await lab.kubectl('node1', '-n rbd-system get statefulsets,secrets -o name');
+  expect(there).toContain('statefulset.apps/rbd-etcd\n');
+  expect(there).not.toContain('rbd-etcd-secret');
+});
