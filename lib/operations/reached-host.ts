@@ -5,10 +5,13 @@ import { hostsWithRole, type Plan, type PlanHost } from '@/lib/plan/schema';
 
 const patienceMs = 5_000;
 
+/** For a page, which can't wait long for a host. @throws HostError */
+export const connectTo = async (host: PlanHost) => connect(await targetOf(host), { timeoutMs: patienceMs, patienceMs });
+
 /** '' when the host lets the console in now, else the code of what stands in the way. */
 export async function reach(host: PlanHost): Promise<string> {
   try {
-    (await connect(await targetOf(host), { timeoutMs: patienceMs, patienceMs })).close();
+    (await connectTo(host)).close();
     return '';
   } catch (error) {
     if (error instanceof HostError) return error.code;

@@ -1,5 +1,6 @@
 import { etcdFolder } from '@/lib/modules/distribution/kubeadm/etcd-folder';
 import { etcdServers } from '@/lib/modules/distribution/kubeadm/etcd-hosts';
+import { placeOf } from '@/lib/modules/distribution/kubeadm/kubeadm-config';
 import { instancesOf, keepalived } from '@/lib/modules/entry/keepalived/host';
 import { vipsOf } from '@/lib/modules/entry/of-plan';
 import type { EntryContext } from '@/lib/modules/module';
@@ -158,7 +159,6 @@ echo ${quote(`The cluster is whole without ${host.name}`)}`,
 }
 
 const lastOf = (steps: Step[]): string[] => steps.slice(-1).map(({ id }) => id);
-const placeOf = (host: PlanHost) => ({ name: host.name, address: internalAddressOf(host) });
 
 /** Which host may hold which virtual address; of hosts without one nothing has to be known. */
 export function entryOf(plan: Plan, facts: FactsByHost) {

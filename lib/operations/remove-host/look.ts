@@ -1,8 +1,6 @@
 import type { V1Node, V1PersistentVolume, V1Pod, V1PodDisruptionBudget } from '@kubernetes/client-node';
 import { askEtcd } from '@/lib/cluster/ask-etcd';
 import { askCluster } from '@/lib/cluster/open-reader';
-import { connect } from '@/lib/hosts/connect';
-import { targetOf } from '@/lib/hosts/target-of';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
 import { nodeReady, podReady } from '@/lib/kubernetes/cluster-state';
@@ -12,7 +10,7 @@ import { distributionOf } from '@/lib/modules/of-plan';
 import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { problemOf } from '../problem-of';
-import { chosenControlPlane, reach } from '../reached-host';
+import { chosenControlPlane, connectTo, reach } from '../reached-host';
 import { type Foreign, readForeign } from './foreign';
 
 /** Why a budget holds a pod: `now`: until other pods are healthy again; `never`: it allows no disruption at all; `several`: a pod with two budgets can't be evicted. */
@@ -70,8 +68,7 @@ export async function readBefore(planId: string, plan: Plan, host: PlanHost): Pr
 /** Members on hosts of their own, of which no pod tells. */
 async function votesOf(plan: Plan): Promise<Look['etcd']> {
   const hosts = etcdHostsOf(plan);
-  const plane = await targetOf(await chosenControlPlane(plan, ''));
-  const connection = await connect(plane, { timeoutMs: connectMs, patienceMs: connectMs });
+  const connection = await connectTo(await chosenControlPlane(plan, ''));
   try {
     const members = await askEtcd(connection, plan, hosts.map(internalAddressOf), AbortSignal.timeout(2 * deadlineMs));
     return Object.fromEntries(

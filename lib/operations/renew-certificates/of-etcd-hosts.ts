@@ -1,14 +1,13 @@
 import { authority } from '@/lib/modules/distribution/kubeadm/etcd-hosts';
-import { etcdConfig } from '@/lib/modules/distribution/kubeadm/kubeadm-config';
+import { etcdConfig, placeOf } from '@/lib/modules/distribution/kubeadm/kubeadm-config';
 import { etcdHostsOf } from '@/lib/plan/etcd-layout';
-import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { hostsWithRole, type Plan } from '@/lib/plan/schema';
 import { etcdFunctions } from '@/lib/runbook/health';
 import type { Step } from '@/lib/runbook/runbook';
 import { step, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 
 const folder = '/run/slipway/renew-etcd';
-const placeOf = (host: PlanHost) => ({ name: host.name, address: internalAddressOf(host) });
 
 /** New certificates for an etcd on hosts of its own, and for the control planes that use it. All at once: expired ones leave no member to wait for. */
 export function renewEtcdHosts(plan: Plan, phase: string, needs: string[]): Step[] {

@@ -1,8 +1,7 @@
-import { connect } from '@/lib/hosts/connect';
 import { HostError } from '@/lib/hosts/error';
-import { targetOf } from '@/lib/hosts/target-of';
 import { roleFunctions } from '@/lib/modules/storage/nfs-server/pair';
 import type { PlanHost } from '@/lib/plan/schema';
+import { connectTo } from '../reached-host';
 
 /** What a host of the pair says of itself; `problem`: why it could not be asked. */
 export type Part =
@@ -17,14 +16,12 @@ export type Part =
       copied: number;
     };
 
-const patienceMs = 5_000;
-
 /** Changes nothing. */
 export async function partOf(host: PlanHost, path: string): Promise<Part> {
   const script = `${roleFunctions(path)}
 echo "$(role),$([ ! -s "$path/.slipway-pair" ] || echo yes),$(stat -c %Y "$path/.slipway-copied" 2> /dev/null || true)"`;
   try {
-    const connection = await connect(await targetOf(host), { timeoutMs: patienceMs, patienceMs });
+    const connection = await connectTo(host);
     try {
       const [role = '', volumes, copied] = (await connection.must(script, { deadlineMs: 20_000 })).trim().split(',');
       return { role, hasVolumes: volumes === 'yes', copied: Number(copied) || 0 };

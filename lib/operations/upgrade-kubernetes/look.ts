@@ -1,8 +1,6 @@
 import type { V1Node, V1Pod, V1PodDisruptionBudget } from '@kubernetes/client-node';
 import type { MadeCluster } from '@/lib/cluster/installed';
 import { openMade } from '@/lib/cluster/open-reader';
-import { connect } from '@/lib/hosts/connect';
-import { targetOf } from '@/lib/hosts/target-of';
 import { ApiClient } from '@/lib/kubernetes/api-client';
 import { nodeReady, podReady } from '@/lib/kubernetes/cluster-state';
 import { selects } from '@/lib/kubernetes/label-selector';
@@ -13,6 +11,7 @@ import { isAtLeast } from '@/lib/plan/version';
 import { scriptFile } from '@/lib/text/script-file';
 import { type KubeadmSettings, kubeadmSettings } from '../kubeadm-settings';
 import { problemOf } from '../problem-of';
+import { connectTo } from '../reached-host';
 import { type Look, lookAt } from '../remove-host/look';
 import { type Asked, type DeprecatedApi, type HelmRelease, helmReleases, readAsked, whoUses } from './deprecated-apis';
 import type { Running } from './versions';
@@ -42,7 +41,6 @@ export type UpgradeReading =
   | { ok: false; problem: string };
 
 const deadlineMs = 15_000;
-const connectMs = 5_000;
 
 /** Asks the cluster, and each API server by itself; changes nothing. */
 export async function readCluster(made: MadeCluster): Promise<UpgradeReading> {
@@ -60,9 +58,6 @@ export async function readCluster(made: MadeCluster): Promise<UpgradeReading> {
     return { ok: false, problem: problemOf(error) };
   }
 }
-
-const connectTo = async (host: PlanHost) =>
-  connect(await targetOf(host), { timeoutMs: connectMs, patienceMs: connectMs });
 
 /** A member of etcd on a host of its own, of which no pod tells. `version` is '' while it doesn't vote. */
 type Member = { name: string; version: string };

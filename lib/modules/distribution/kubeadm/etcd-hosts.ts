@@ -6,7 +6,7 @@ import type { SecretSpec, Step } from '@/lib/runbook/runbook';
 import { file, type StepDraft, stampPath, step, stepId, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import { etcdFolder } from './etcd-folder';
-import { etcdConfig, kubeletAloneConfig } from './kubeadm-config';
+import { etcdConfig, kubeletAloneConfig, type Place } from './kubeadm-config';
 
 /** The key of etcd's certificate authority: kept with the plan, so that a host that is installed anew gets the same authority. */
 export const etcdKey: SecretSpec = { id: 'etcd-authority', scope: 'plan', kind: 'hex-32' };
@@ -80,8 +80,6 @@ for member in ${members}; do etcd_votes "$member" || exit 1; done`,
     estimateSeconds: 5,
   });
 }
-
-type Place = Pick<Target, 'name' | 'address'>;
 
 /** The API server of a control plane gets to know who the members of etcd are now. It starts again for that. */
 export function etcdServers(host: Place, members: Place[]): Omit<StepDraft, 'phase' | 'needs'> {

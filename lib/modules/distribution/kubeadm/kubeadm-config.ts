@@ -1,5 +1,6 @@
 import { isMap, parseAllDocuments } from 'yaml';
 import { hasForeignEtcd } from '@/lib/plan/etcd-layout';
+import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
 import { CompileError } from '@/lib/runbook/compile-error';
 import type { Context, Target } from '@/lib/runbook/context';
 import { controlPlaneTaint } from '@/lib/runbook/kubernetes/taints-and-labels';
@@ -120,7 +121,8 @@ export function initConfig(context: Context, path: string): { file: StepFile; do
   return mergedYamlFile(path, '0600', documents, overridesOfNodes(context));
 }
 
-type Place = Pick<Target, 'name' | 'address'>;
+export type Place = Pick<Target, 'name' | 'address'>;
+export const placeOf = (host: PlanHost): Place => ({ name: host.name, address: internalAddressOf(host) });
 
 /** For the phases of `kubeadm init` that make etcd's certificates, and its static pod on a host of its own. */
 export function etcdConfig(

@@ -15,7 +15,6 @@ export const copyPassword = 'nfs-copy';
 const folder = '/etc/slipway/nfs';
 const script = (name: string, parameters = {}) => scriptFile(`lib/modules/storage/nfs-server/${name}.sh`, parameters);
 export const roleFunctions = (path: string) => script('roles', { path });
-const copyStateFunction = () => script('copy-state');
 export const peerOf = (other: PlanHost) => `${internalAddressOf(other)}:${copyPort}`;
 
 /** It doesn't start before the disk of the volumes is mounted. */
@@ -119,7 +118,7 @@ ${startedWith(ofSecondary).write}`,
     deadlineSeconds: { act: 1800 },
     estimateSeconds: 3,
   });
-  const well = `${roles}\n${copyStateFunction()}\nwell() { leads && in_step; }`;
+  const well = `${roles}\n${script('copy-state')}\nwell() { leads && in_step; }`;
   const leads = step({
     ...{ action: 'nfs-primary', host: primary.name, phase: 'storage', needs: [follows.id], files: ofPrimary },
     observe: `${startedWith(ofPrimary).check}\n${well}\nwell > /dev/null || exit 1`,
