@@ -8,6 +8,8 @@ export const FormColumn = styled('section')({
   flex: 'none',
   minHeight: 0,
   overflowY: 'auto',
+  // Or texts for screen readers in a long form make the whole page scroll.
+  position: 'relative',
   background: 'var(--surface)',
   borderRight: '1px solid var(--line)',
   padding: '16px 20px 24px',

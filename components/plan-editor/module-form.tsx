@@ -9,6 +9,7 @@ import { form } from '@/lib/modules/lists/form';
 import type { FormField } from '@/lib/modules/module';
 import { setRole } from '@/lib/plan/edits/set-role';
 import { CredentialSelect } from './credential-select';
+import { DiskChoice } from './disk-choice';
 import { useEditor, usePlan } from './editor-context';
 import { TwoFields } from './editor-layout';
 import { OptionList } from './option-list';
@@ -46,7 +47,7 @@ export function ModuleForm({ section }: { section: FormSection }) {
 }
 
 const keyOf = (field: AnyField | undefined): string =>
-  !field ? '' : 'name' in field ? field.name : 'role' in field ? field.role : field.as;
+  !field ? '' : 'name' in field ? field.name : field.as === 'hosts' ? field.role : field.as;
 
 function OneField({ section, field }: { section: FormSection; field: AnyField }): ReactNode {
   const t = useTranslations('modules');
@@ -59,6 +60,7 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
   /** @param typed folds typing into one undo */
   const set = (value: unknown, typed = true) =>
     edit((now) => ({ ...now, [section]: { ...now[section], [key]: value } }), typed ? path : '');
+  if (field.as === 'disks') return <DiskChoice role={field.role} />;
   const label = field.as === 'declared' ? '' : t(`${texts}.fields.${key}`);
   switch (field.as) {
     case 'declared':

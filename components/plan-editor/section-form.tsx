@@ -13,7 +13,7 @@ import { fieldsOf, ModuleForm } from '@/components/plan-editor/module-form';
 import { PlanField } from '@/components/plan-editor/plan-field';
 import { RainbondSection } from '@/components/plan-editor/rainbond-section';
 import { useChoice } from '@/components/plan-editor/use-choice';
-import { choices, type Section, sections, storedOnly } from '@/lib/modules/choices';
+import { choices, type Section, sections } from '@/lib/modules/choices';
 import { rainbondOf } from '@/lib/modules/of-plan';
 import { alike } from '@/lib/plan/alike';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
@@ -134,8 +134,6 @@ function ServiceSection({ section }: { section: Section }) {
   const chosen = plan[section];
   const { of, leave } = useChoice<Plan[Section]>(chosen, (kind) => planSchema.shape[section].parse({ kind }));
   const textOf = (kind: string, key: 'name' | 'text') => modules(`${section}.${kind}.${key}`);
-  // A stored plan's choice that can't be installed is listed until another is chosen.
-  const stored = chosen.kind in storedOnly[section] ? [chosen.kind] : [];
   const asks = section !== 'etcd' || rainbondOf(plan).etcd === true;
   return (
     <>
@@ -147,11 +145,10 @@ function ServiceSection({ section }: { section: Section }) {
           leave();
           edit((now) => withChoice(now, section, of(kind as Plan[Section]['kind'])));
         }}
-        choices={[...stored, ...choices[section]].map((kind: Plan[Section]['kind']) => ({
+        choices={choices[section].map((kind: Plan[Section]['kind']) => ({
           value: kind,
-          disabled: stored.includes(kind),
           name: textOf(kind, 'name'),
-          text: stored.includes(kind) ? modules('notInstalled') : textOf(kind, 'text'),
+          text: textOf(kind, 'text'),
           plan: asks ? withChoice(plan, section, of(kind)) : null,
         }))}
       />

@@ -8,7 +8,6 @@ import type { ReactNode } from 'react';
 import { Icon, type IconName } from '@/components/ui/icons';
 import { roleIcon } from '@/components/ui/role-chip';
 import type { Slot } from '@/lib/modules/choices';
-import { isStoredOnly } from '@/lib/modules/of-plan';
 import { common } from '@/lib/plan/edits/change-hosts';
 import { domainsOf, freeDomainName } from '@/lib/plan/edits/domains';
 import { hasRole } from '@/lib/plan/edits/set-role';
@@ -165,7 +164,7 @@ function useHostItems({ menu, plan, edits, close, onRemove }: CardMenuProps) {
         ...roles.map(roleItem),
         line('services'),
         heading(t('menu.services', { count: places.length })),
-        ...serviceRoles.filter((role) => !isStoredOnly(role) || hasRole(plan, chosen, role)).map(roleItem),
+        ...serviceRoles.map(roleItem),
         ...(places.length === 1 && only !== undefined && hosts[0]?.name
           ? [
               choice('slipway', {

@@ -1,7 +1,6 @@
 'use client';
 import { useTranslations } from 'next-intl';
 import { useMemo } from 'react';
-import { storedOnly } from '@/lib/modules/choices';
 import { sayList } from '@/lib/plan/availability/words/names';
 import type { AnyRole } from '@/lib/plan/edits/set-role';
 import type { EntryNode, Group, HostNode, ServiceNode, Topology, TopologyEdge, TopologyNode } from './model-types';
@@ -19,9 +18,7 @@ export function useNodeWords() {
   const domains = useDomainWords();
   return useMemo(() => {
     const roleName = (role: AnyRole) => ui(`role.${role}`);
-    const cannotBeInstalled = (node: ServiceNode) => node.service in storedOnly[node.slot];
-    const serviceName = (node: ServiceNode) =>
-      modules(`${node.slot}.${node.service}.${cannotBeInstalled(node) ? 'name' : 'node.title'}`, node.values);
+    const serviceName = (node: ServiceNode) => modules(`${node.slot}.${node.service}.node.title`, node.values);
     const entryTitle = (node: EntryNode) => modules(`entry.${node.entry}.node.title`);
     const nodeName = (node: TopologyNode): string => {
       if (node.kind === 'host') return node.host.name || t('unnamed');
@@ -39,10 +36,7 @@ export function useNodeWords() {
         holder: node.holder || t('noHolder'),
         purpose: t(`purpose.${node.purposes.length > 1 ? 'both' : (node.purposes[0] ?? 'api')}`),
       });
-    const serviceDetail = (node: ServiceNode) =>
-      cannotBeInstalled(node)
-        ? modules('notInstalled')
-        : modules(`${node.slot}.${node.service}.node.detail`, node.values);
+    const serviceDetail = (node: ServiceNode) => modules(`${node.slot}.${node.service}.node.detail`, node.values);
     const serviceSource = (node: ServiceNode) =>
       node.servers === null ? t('declared') : t('servers', { count: node.servers.length });
     const hostText = (node: HostNode, note?: HostNote) => {

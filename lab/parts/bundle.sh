@@ -90,9 +90,9 @@ make_provisioner() {
   echo "$out"
 }
 
-# make_bundle [real|standin] [mysql|nfs]: prints the path
+# make_bundle [real|standin] [mysql|nfs|ceph]: prints the path
 make_bundle() {
-  local base source packages nodes rainbond mysql='' real='' nfs='' provisioner='' to=$dir/bundle state=$dir/bundle.state
+  local base source packages nodes rainbond mysql='' real='' nfs='' provisioner='' ceph='' to=$dir/bundle state=$dir/bundle.state
   case $1 in
     '') real=$(real_source) ;;
     standin) ;;
@@ -104,6 +104,10 @@ make_bundle() {
   base=$(make_base)
   source=$(bundle_source)
   [ "${2:-}" != nfs ] || { nfs='nfs-kernel-server rsync'; provisioner=$(make_provisioner); }
+  if [ "${2:-}" = ceph ]; then
+    ceph=${LAB_CEPH:-}
+    [[ -d $ceph/rook && -d $ceph/images ]] || die 'LAB_CEPH has to name a folder with rook/rook-*.yaml and images/ceph-*.tar.zst'
+  fi
   # shellcheck disable=SC2086
   packages=$(packages_folder "$base" packages $product_packages $nfs)
   exec 7> "$dir/bundle.lock"
@@ -111,7 +115,7 @@ make_bundle() {
   rainbond=$(make_rainbond "$source")
   [ -z "$real" ] || rainbond=$(compose_rainbond "$real" "$base" "$rainbond")
   mkdir -p "$to/packages/debian-12" "$to/charts" "$to/images"
-  mirror_files "$source" "$to" '! -name sha256sums.txt ! -path */packages/* ! -path */charts/* ! -name rainbond-* ! -name mysql-* ! -name nfs-* ! -name node-*.tar.zst'
+  mirror_files "$source" "$to" '! -name sha256sums.txt ! -path */packages/* ! -path */charts/* ! -name rainbond-* ! -name mysql-* ! -name nfs-* ! -name rook-* ! -name ceph-* ! -name node-*.tar.zst'
   nodes=$(with_own_pause "$source")
   mirror_files "$nodes" "$to" '-name node-*.tar.zst'
   mirror_files "$packages" "$to/packages/debian-12" '-name *.deb'
@@ -120,6 +124,7 @@ make_bundle() {
   mysql=${mysql:+$mysql/images}
   mirror_files "${mysql:-$to/packages}" "$to/images" '-name mysql-*'
   mirror_files "${provisioner:-$to/packages}" "$to/images" '-name nfs-*.tar.zst'
+  mirror_files "${ceph:-$to/packages}" "$to" '( -name rook-*.yaml -o -name ceph-*.tar.zst )'
   if [ -n "$rainbond" ]; then
     mirror_files "$rainbond/charts" "$to/charts" '-name *.tgz'
     mirror_files "$rainbond/images" "$to/images" '-name rainbond-*'

@@ -140,6 +140,7 @@ write_init() {
 mount -o remount,bind,rw /sys/fs/cgroup 2>/dev/null
 for c in $(controllers_v1 | paste -sd' '); do umount /sys/fs/cgroup/\$c 2>/dev/null; mkdir -p /sys/fs/cgroup/\$c; mount -t cgroup -o \$c cgroup /sys/fs/cgroup/\$c; done
 mount --make-rshared /
+[ ! -f /.lab/disk ] || sh /.lab/disk
 ip addr replace $(address "$1")/24 dev host0; ip link set lo up; ip link set host0 up; ip route replace default via $net.1
 exec /lib/systemd/systemd
 I
@@ -153,6 +154,7 @@ boot() {
   mkdir -p "$dir/shared"   # /srv/shared of every host: stands in for an NFS export
   make_cgroups "$n"
   write_init "$n"
+  attach_disk "$n"
   ip link del "$(cable "$n")" 2> /dev/null || true
   find "$h" -maxdepth 1 -name '.#usr*' -exec rm -rf {} +   # overlay work directory of a host that was killed
   (
@@ -206,6 +208,7 @@ kill_host() {
 
 delete_host() {
   kill_host "$1"
+  detach_disk "$1"
   ip link del "$(cable "$1")" 2> /dev/null || true
   remove_cgroups "$1"
   mkdir -p "$dir/trash"

@@ -81,7 +81,7 @@ function kubernetesImagesOf(plan: Plan, hosts: Host[]): WantedImage[] {
 const moduleFilesOf = (plan: Plan): WantedFile[] =>
   chosenTraits(plan)
     .flatMap(({ chosen, traits }) => traits.files?.(chosen, plan) ?? [])
-    .map((file) => ({ ...file, sum: 'none' }));
+    .map(({ sha256, ...file }) => ({ ...file, sum: sha256 ? { sha256 } : 'none' }));
 
 /** Of Rainbond, its services and the pod network. Nodes reach the site's own registry in any case: what is there needs no way through the console. */
 function applicationImagesOf(plan: Plan, architectures: string[]): WantedImage[] {

@@ -9,6 +9,7 @@ import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import { nfsVolumesOf } from '@/lib/plan/nfs-volumes';
 import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { ApiAsker } from './ask-api';
+import { askCeph } from './ask-ceph';
 import { CertificateAsker } from './ask-certificates';
 import { askDisks } from './ask-disks';
 import { askEtcd } from './ask-etcd';
@@ -223,6 +224,8 @@ export class ClusterReader {
     }
     const nfs = nfsVolumesOf(this.#plan)?.server;
     if (nfs) asking.push(this.#repeatedly('nfs', everyMs.services, (signal) => askNfs(route, this.#plan, nfs, signal)));
+    if (this.#plan.storage.kind === 'ceph')
+      asking.push(this.#repeatedly('ceph', everyMs.services, (signal) => askCeph(api, signal)));
     if (outside && registry.kind === 'external' && registry.address !== '')
       asking.push(
         this.#repeatedly('registry', everyMs.services, (signal) =>

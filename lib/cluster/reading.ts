@@ -14,7 +14,7 @@ export type Reading<T> = {
 };
 
 /** What the console itself says was in the way. Texts: `problems.<problem>` in messages/<language>/cluster.json. */
-export const ownProblems = ['watch-cut', 'credential-gone'] as const;
+export const ownProblems = ['watch-cut', 'credential-gone', 'rook-silent'] as const;
 export type OwnProblem = (typeof ownProblems)[number];
 export const ownProblem = (problem: OwnProblem): string => problem;
 

@@ -59,6 +59,8 @@ export type ServiceReading = {
   found: string;
 };
 
+export type CephReading = Pick<ServiceReading, 'state' | 'found'>;
+
 /** Bytes of the filesystem that the kubelet's data are on. */
 export type DiskReading = Record<string, { used: number; of: number }>;
 
@@ -84,6 +86,7 @@ export type Readings = {
   database: Reading<ServiceReading>;
   registry: Reading<ServiceReading>;
   nfs: Reading<ServiceReading>;
+  ceph: Reading<CephReading>;
   disks: Reading<DiskReading>;
   certificates: Reading<CertificateEnd[]>;
 };
@@ -100,6 +103,7 @@ export function nothingRead(): Readings {
     database: unread,
     registry: unread,
     nfs: unread,
+    ceph: unread,
     disks: unread,
     certificates: unread,
   };

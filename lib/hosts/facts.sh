@@ -7,6 +7,7 @@ echo "@@go"; IFS= read -r _
 # milliseconds since 1970; bash knows them itself from 5.0 on
 echo "@@clock"; if [ -n "${EPOCHREALTIME-}" ]; then now=${EPOCHREALTIME/./}; echo "${now%???}"; else date +%s%3N; fi
 . lib/hosts/readings.sh
+. lib/hosts/disks.sh
 
 # programs that a check or a runbook asks about
 tools='
@@ -27,6 +28,7 @@ echo "@@machine"; see_machine; echo "$machine"
 echo "@@cpus"; see_cpus; echo "$cpus"
 echo "@@meminfo"; while IFS= read -r line; do case $line in MemTotal:*|SwapTotal:*) printf '%s\n' "$line" ;; esac; done < /proc/meminfo
 echo "@@disks"; timeout 5 lsblk -bdnP -o NAME,SIZE,ROTA,TYPE,MODEL 2> /dev/null
+echo "@@whole-disks"; list_disks 2> /dev/null
 echo "@@filesystems"; timeout 5 df -l -B1 --output=source,fstype,size,avail,target 2> /dev/null
 echo "@@addresses"; see_addresses; printf '%s\n' "$addresses"
 echo "@@route"; see_routes; printf '%s' "${routes-}"

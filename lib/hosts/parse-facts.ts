@@ -1,5 +1,6 @@
 import type { HostFacts } from '@/lib/plan/facts';
 import { osOfRelease } from './os-release';
+import { parseDisks } from './parse-disks';
 
 /** What the script's output alone says; the rest is the connection's to know. */
 export type ParsedFacts = Omit<HostFacts, 'clock' | 'privilege' | 'gatheredAt'> & {
@@ -134,6 +135,7 @@ export function parseFacts(output: string): ParsedFacts {
     memoryBytes: required('meminfo', memory('MemTotal')) * 1024,
     swapBytes: Number(swap) * 1024,
     disks: disksOf(section('disks')),
+    wholeDisks: parseDisks(section('whole-disks')),
     filesystems: fileSystemsOf(section('filesystems')),
     addresses: addressesOf(section('addresses')),
     defaultRoute: defaultRouteOf(section('route')),

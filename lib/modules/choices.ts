@@ -7,7 +7,7 @@ export const choices = {
   'entry.application': ['none', 'keepalived', 'load-balancer'],
   distribution: ['kubeadm', 'existing'],
   network: ['flannel', 'existing'],
-  storage: ['none', 'longhorn', 'nfs-server', 'storage-class', 'external-nfs', 'built-in'],
+  storage: ['none', 'longhorn', 'ceph', 'nfs-server', 'storage-class', 'external-nfs', 'built-in'],
   etcd: ['kubernetes', 'external', 'built-in'],
   registry: ['built-in', 'external'],
   database: ['built-in', 'external', 'mysql-group', 'mysql-pair'],
@@ -24,18 +24,8 @@ export const slots = (Object.keys(choices) as Slot[]).filter((each) => !(fields 
 export const isEntry = (slot: Slot): slot is EntrySlot => slot.startsWith('entry.');
 export const sections = slots.filter((each): each is Section => !isEntry(each));
 
-/**
- * What stored plans may have chosen and Slipway can't install, with its name in `findings.plan.unsupported`. It isn't offered; its folder has
- * what such a plan needs to open and to be judged.
- */
-export const storedOnly: Record<keyof typeof choices, Partial<Record<string, string>>> = {
-  'entry.api': {},
-  'entry.application': {},
-  distribution: { rke2: 'rke2' },
-  network: { calico: 'calico', cilium: 'cilium' },
-  storage: { ceph: 'ceph' },
-  etcd: {},
-  registry: {},
-  database: {},
-  rainbond: {},
+/** What stored plans may have chosen and Slipway can't install. It isn't offered; its name is in `findings.plan.unsupported`. */
+export const storedOnly: Record<'distribution' | 'network', readonly string[]> = {
+  distribution: ['rke2'],
+  network: ['calico', 'cilium'],
 };

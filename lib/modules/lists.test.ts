@@ -11,7 +11,12 @@ const places = Object.keys(choices) as Place[];
 const folderOf = (place: string) => place.split('.')[0] ?? '';
 const folders = [...new Set(places.map(folderOf))];
 const kindsIn = (...of: Place[]) => [
-  ...new Set(of.flatMap((place): string[] => [...choices[place], ...Object.keys(storedOnly[place])])),
+  ...new Set(
+    of.flatMap((place): string[] => [
+      ...choices[place],
+      ...(place === 'distribution' || place === 'network' ? storedOnly[place] : []),
+    ]),
+  ),
 ];
 const kindsOf = (folder: string) => kindsIn(...places.filter((place) => folderOf(place) === folder));
 
@@ -72,8 +77,8 @@ test('every folder is a choice, and every file one that a module may have', () =
 });
 
 test('what only stored plans have is not installed, and has no form', () => {
-  const wrong = places.flatMap((section) =>
-    Object.keys(storedOnly[section]).flatMap((kind) =>
+  const wrong = Object.entries(storedOnly).flatMap(([section, kinds]) =>
+    kinds.flatMap((kind) =>
       ['steps', 'form'].filter((file) => existsSync(path.join(here, section, kind, `${file}.ts`))),
     ),
   );

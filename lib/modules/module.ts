@@ -35,7 +35,14 @@ export type Chosen<S extends Section, K extends Plan[S]['kind'] = Plan[S]['kind'
 export type Listed<T> = Partial<Record<string, T>>;
 
 /** A member is a pod with the label `app`, Ready while it is in the group, on each node that has `nodeLabel`. */
-type ServiceGroup = { name: string; namespace: string; app: string; nodeLabel: string };
+type ServiceGroup = {
+  name: string;
+  namespace: string;
+  app: string;
+  nodeLabel: string;
+  /** Whether others have what a member has; absent: always. */
+  copied?(plan: Plan): boolean;
+};
 
 /** Methods, so that a list can hold what is made for one choice only. */
 type Common<C> = {
@@ -60,7 +67,7 @@ type Common<C> = {
   /** Images of its own that nodes need, by their full names. */
   images?(chosen: C, plan: Plan): string[];
   /** Files of its own that steps take from the bundle: where each lies there, and where its makers publish it. */
-  files?(chosen: C, plan: Plan): { path: string; url: string }[];
+  files?(chosen: C, plan: Plan): { path: string; url: string; sha256?: string }[];
   /** Ports that it takes on each node. */
   nodePorts?: readonly HostPort[];
   /** What its pods ask for together, in thousandths of a CPU and MiB. */
@@ -250,6 +257,8 @@ export type FormField<C = unknown> =
   | { as: 'credential'; when?(chosen: C): boolean }
   | { as: 'declared'; when?(chosen: C): boolean }
   /** The hosts that have a role. */
-  | { as: 'hosts'; role: ServiceRole; when?(chosen: C): boolean };
+  | { as: 'hosts'; role: ServiceRole; when?(chosen: C): boolean }
+  /** The empty disks of those hosts. */
+  | { as: 'disks'; role: ServiceRole; when?(chosen: C): boolean };
 
 type Named<C> = { name: Extract<keyof C, string>; when?(chosen: C): boolean };

@@ -1,5 +1,5 @@
 import type { Plan, PlanHost, Rainbond, Role, ServiceRole } from '@/lib/plan/schema';
-import { choices, type Section, sections, storedOnly } from './choices';
+import { choices, type Section, sections } from './choices';
 import { traits } from './lists/traits';
 import type { DistributionTraits, Listed, NetworkTraits, RainbondTraits, Traits } from './module';
 
@@ -56,15 +56,9 @@ export const moduleOfRole = (role: Role | ServiceRole): ModuleWithRoles | undefi
 export const groupsOf = (plan: Plan, host: PlanHost) =>
   sections.flatMap((section) => {
     const { group, roles: [first] = [] } = traitsOf(section, plan[section].kind);
-    if (!group || !first || !host.roles.includes(first.role)) return [];
+    if (!group || !first || !host.roles.includes(first.role) || group.copied?.(plan) === false) return [];
     return [{ ...group, role: first.role, whole: first.hosts, members: serversOf(plan, section) }];
   });
-
-/** Whether a role belongs to a service that can't be installed. */
-export function isStoredOnly(role: Role | ServiceRole): boolean {
-  const service = moduleOfRole(role);
-  return service !== undefined && service.kind in storedOnly[service.section];
-}
 
 /** Roles that any choice for a section gives to hosts. */
 export const rolesOfSection = (section: Section): (Role | ServiceRole)[] =>

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
+import { textsOf } from '@/lib/i18n/messages';
 import { checkOfRule } from '@/lib/preflight/finding-text';
-import en from '@/messages/en/findings.json';
-import zh from '@/messages/zh/findings.json';
 import { accept } from './accepting';
 import { alike, rulesOfHosts } from './alike';
 import type { Finding } from './finding';
@@ -40,7 +39,7 @@ test('a rule about the plan names its hosts itself', () => {
 
 test('every rule of hosts has a title for several, without a host’s name', () => {
   // A check's title names no host either.
-  for (const translate of [strictTranslator('en', en), strictTranslator('zh', zh)])
+  for (const translate of (['en', 'zh'] as const).map((each) => strictTranslator(each, textsOf(each))))
     for (const id of rulesOfHosts.filter((rule) => !checkOfRule[rule]))
-      expect(translate(`${id}.several`, { problem: '' }), id).toMatch(/\S/);
+      expect(translate(`findings.${id}.several`, { problem: '' }), id).toMatch(/\S/);
 });

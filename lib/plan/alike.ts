@@ -28,6 +28,9 @@ export const rulesOfHosts: readonly string[] = [
   'plan.os.supported',
   'plan.roles.every-host',
   'plan.ssh.credential',
+  'plan.storage.disks',
+  'plan.storage.erase',
+  'plan.storage.room',
 ];
 
 /** Findings in their order; what the same rule or check says of several hosts, and was accepted alike, is one entry. */

@@ -1,5 +1,18 @@
 import { z } from 'zod';
 
+/** Below /dev, in characters that mean nothing to a shell. */
+export const diskPath = /^\/dev(\/[\w+:=@#-][\w.+:=@#-]*)+$/;
+
+/** A disk that a storage could take. `ceph`: the Ceph of this host's cluster has it. `paths`: those that outlast a boot first. */
+export const wholeDiskSchema = z.object({
+  name: z.string(),
+  sizeBytes: z.number().positive(),
+  content: z.enum(['empty', 'ceph', 'used']),
+  paths: z.array(z.string()).min(1),
+  model: z.string(),
+});
+export type WholeDisk = z.infer<typeof wholeDiskSchema>;
+
 /** What was read from one host in one round trip. Sizes in bytes, times in milliseconds. Unknown is `null`, never 0. */
 export const hostFactsSchema = z.object({
   hostname: z.string(),
@@ -19,6 +32,8 @@ export const hostFactsSchema = z.object({
   disks: z.array(
     z.object({ name: z.string(), sizeBytes: z.number(), rotational: z.boolean().nullable(), model: z.string() }),
   ),
+  /** Absent in facts that were stored without them. */
+  wholeDisks: z.array(wholeDiskSchema).optional(),
   filesystems: z.array(
     z.object({
       mount: z.string(),

@@ -19,7 +19,7 @@ export const roles = ['control-plane', 'etcd', 'worker', 'gateway', 'build'] as 
 export const roleSchema = z.enum(roles);
 export type Role = z.infer<typeof roleSchema>;
 
-/** Roles that managed services bring; their runbooks come later, the type is here so that a plan can hold them. */
+/** Roles of the hosts that a service of the plan runs on. */
 export const serviceRoles = [
   'nfs-primary',
   'nfs-secondary',
@@ -71,6 +71,8 @@ export const hostSchema = z.object({
   failureDomain: z.string().default(''),
   /** What runs on the host. */
   roles: z.array(z.union([roleSchema, serviceRoleSchema])).default([]),
+  /** Paths of the empty disks that Ceph overwrites and uses, where the host has its role. */
+  disks: z.array(z.string()).max(64).optional(),
 });
 export type PlanHost = z.infer<typeof hostSchema>;
 

@@ -14,10 +14,10 @@ test('nothing and local paths bring no class', () => {
   expect([of({ kind: 'none' }), of({ kind: 'built-in' })]).toEqual([null, null]);
 });
 
-test('NFS may be mounted by several nodes, a Ceph block by one', () => {
+test('NFS and CephFS may be mounted by several nodes', () => {
   expect(of({ kind: 'nfs-server' })).toEqual({ name: 'nfs-client', shared: true });
   expect(of({ kind: 'external-nfs', storageClass: 'nas' })).toEqual({ name: 'nas', shared: true });
-  expect(of({ kind: 'ceph' })).toEqual({ name: 'rook-ceph-block', shared: false });
+  expect(of({ kind: 'ceph' })).toEqual({ name: 'rook-cephfs', shared: true });
 });
 
 test('an existing class does as its owner says', () => {

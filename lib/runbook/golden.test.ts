@@ -16,6 +16,7 @@ const golden = join(import.meta.dirname, 'golden');
 /** Cases that have only the files that differ from those of another case. */
 const like: Partial<Record<string, string>> = {
   'add-hosts': 'three-hosts-debian',
+  ceph: 'nfs-pair',
   'etcd-hosts': 'three-hosts-debian',
   'existing-vip': 'rainbond-online',
   'external-nfs': 'rainbond-6',

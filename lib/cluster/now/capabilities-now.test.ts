@@ -70,6 +70,7 @@ function well(change: Partial<Readings> = {}): Readings {
     database: answered(service, at),
     registry: answered(service, at),
     nfs: answered(service, at),
+    ceph: answered(service, at),
     disks: answered({}, at),
     certificates: answered([], at),
     ...change,

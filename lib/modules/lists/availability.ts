@@ -22,11 +22,11 @@ export const availability = {
   storage: {
     none: storageNone,
     longhorn: storageLonghorn,
+    ceph: storageCeph,
     'nfs-server': storageNfsServer,
     'storage-class': storageStorageClass,
     'external-nfs': storageExternalNfs,
     'built-in': storageBuiltIn,
-    ceph: storageCeph,
   },
   etcd: { external: etcdExternal, 'built-in': etcdBuiltIn },
   registry: { 'built-in': registryBuiltIn, external: registryExternal },

@@ -6,6 +6,7 @@ import etcdExternal from '../etcd/external/form';
 import rainbond517 from '../rainbond/5.17/form';
 import rainbond6X from '../rainbond/6.x/form';
 import registryExternal from '../registry/external/form';
+import storageCeph from '../storage/ceph/form';
 import storageExternalNfs from '../storage/external-nfs/form';
 import storageLonghorn from '../storage/longhorn/form';
 import storageNfsServer from '../storage/nfs-server/form';
@@ -15,6 +16,7 @@ export const form = {
   entry: {},
   storage: {
     longhorn: storageLonghorn,
+    ceph: storageCeph,
     'nfs-server': storageNfsServer,
     'storage-class': storageStorageClass,
     'external-nfs': storageExternalNfs,

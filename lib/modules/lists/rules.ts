@@ -33,10 +33,10 @@ export const rules = {
   network: {},
   storage: {
     longhorn: storageLonghorn,
+    ceph: storageCeph,
     'nfs-server': storageNfsServer,
     'external-nfs': storageExternalNfs,
     'built-in': storageBuiltIn,
-    ceph: storageCeph,
   },
   etcd: { kubernetes: etcdKubernetes, external: etcdExternal, 'built-in': etcdBuiltIn },
   registry: { 'built-in': registryBuiltIn, external: registryExternal },

@@ -30,11 +30,11 @@ export const schemas = {
   storage: [
     z.object({ kind: z.literal('none') }),
     storageLonghorn,
+    storageCeph,
     storageNfsServer,
     storageStorageClass,
     storageExternalNfs,
     z.object({ kind: z.literal('built-in') }),
-    storageCeph,
   ],
   etcd: [z.object({ kind: z.literal('kubernetes') }), etcdExternal, z.object({ kind: z.literal('built-in') })],
   registry: [z.object({ kind: z.literal('built-in') }), registryExternal],

@@ -5,11 +5,12 @@ import databaseMysqlGroup from '../database/mysql-group/status';
 import databaseMysqlPair from '../database/mysql-pair/status';
 import registryBuiltIn from '../registry/built-in/status';
 import registryExternal from '../registry/external/status';
+import storageCeph from '../storage/ceph/status';
 import storageLonghorn from '../storage/longhorn/status';
 
 export const status = {
   entry: {},
-  storage: { longhorn: storageLonghorn },
+  storage: { longhorn: storageLonghorn, ceph: storageCeph },
   etcd: {},
   registry: { 'built-in': registryBuiltIn, external: registryExternal },
   database: {

@@ -6,6 +6,7 @@ import entryKeepalived from '../entry/keepalived/steps';
 import networkFlannel from '../network/flannel/steps';
 import rainbond517 from '../rainbond/5.17/steps';
 import rainbond6X from '../rainbond/6.x/steps';
+import storageCeph from '../storage/ceph/steps';
 import storageExternalNfs from '../storage/external-nfs/steps';
 import storageLonghorn from '../storage/longhorn/steps';
 import storageNfsServer from '../storage/nfs-server/steps';
@@ -14,7 +15,12 @@ export const steps = {
   entry: { keepalived: entryKeepalived },
   distribution: { kubeadm: distributionKubeadm },
   network: { flannel: networkFlannel },
-  storage: { longhorn: storageLonghorn, 'nfs-server': storageNfsServer, 'external-nfs': storageExternalNfs },
+  storage: {
+    longhorn: storageLonghorn,
+    ceph: storageCeph,
+    'nfs-server': storageNfsServer,
+    'external-nfs': storageExternalNfs,
+  },
   etcd: {},
   registry: {},
   database: { 'mysql-group': databaseMysqlGroup, 'mysql-pair': databaseMysqlPair },

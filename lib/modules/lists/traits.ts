@@ -23,10 +23,10 @@ export const traits = {
   network: { flannel: networkFlannel },
   storage: {
     longhorn: storageLonghorn,
+    ceph: storageCeph,
     'nfs-server': storageNfsServer,
     'storage-class': storageStorageClass,
     'external-nfs': storageExternalNfs,
-    ceph: storageCeph,
   },
   etcd: { external: etcdExternal },
   registry: { external: registryExternal },

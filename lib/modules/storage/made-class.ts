@@ -2,6 +2,8 @@ import { quote } from '@/lib/text/quote';
 
 /** On an object, of which text it was made. */
 export const mark = 'slipway.io/manifest-sha256';
+/** bash: `mark_of get KIND NAME` prints it. */
+export const markOf = `mark_of() { kubectl "$@" --ignore-not-found -o 'jsonpath={.metadata.annotations.${mark.replaceAll('.', '\\.')}}'; }`;
 
 /**
  * bash for the StorageClass that a step makes from its file `path`. Kubernetes doesn't let a class be changed: one of another text is made anew
@@ -14,7 +16,7 @@ export function madeClass(
 ): { state: string; refuse: string; make: string } {
   const name = quote(storageClass);
   return {
-    state: `mark_of() { kubectl "$@" --ignore-not-found -o 'jsonpath={.metadata.annotations.${mark.replaceAll('.', '\\.')}}'; }
+    state: `${markOf}
 class_is() { # whose it is, and of which text
   local provisioner sum
   provisioner=$(kubectl get storageclass ${name} --ignore-not-found -o 'jsonpath={.provisioner}') || return 2

@@ -137,6 +137,16 @@ describe('a member of MySQL’s group', () => {
   });
 });
 
+it('a host of Ceph can leave only where others have copies', () => {
+  const withCeph = (copies: number) =>
+    samplePlan((changed) => {
+      changed.storage = { kind: 'ceph', copies, storageClass: 'ceph', mounter: 'kernel' };
+      for (const each of changed.hosts) each.roles.push('ceph');
+    });
+  expect(refusedByPlan(withCeph(3), host.name)).toBeNull();
+  expect(refusedByPlan(withCeph(1), host.name)).toMatchObject({ code: 'services' });
+});
+
 describe('risks', () => {
   const texts = (change: Partial<Look>, gone = false, of = plan) =>
     risksOf(of, host, gone, look(change)).map(({ text }) => text);

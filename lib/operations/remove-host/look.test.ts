@@ -78,11 +78,11 @@ it('names pods that nothing makes again, and not those that belong to the node',
   expect(look.room.asked).toEqual({ cpu: 2, memory: 2 * gib });
 });
 
-it('knows the nodes on which the pod of a DaemonSet is Ready', async () => {
+it('knows the nodes on which a pod with the label of a service is Ready', async () => {
   const member = { kind: 'DaemonSet', labels: { app: 'db' } };
   const ill = { ...pod('ill', member), status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] } };
   fill([ill, pod('well', { ...member, node: second }), pod('namesake', { labels: member.labels })]);
-  expect((await lookAt(client, first)).members).toEqual({ 'web/db': [second] });
+  expect((await lookAt(client, first)).members).toEqual({ 'web/db': [second, first] });
 });
 
 it('tells budgets that never let go from those that will', async () => {

@@ -29,7 +29,7 @@ export type Look = {
   nodes: Record<string, boolean>;
   /** Hosts whose member of etcd is well, of those that have one. */
   etcd: Record<string, boolean>;
-  /** Nodes with a Ready pod of a DaemonSet, by `namespace/app`. */
+  /** Nodes with a Ready pod, by `namespace/app`. */
   members: Record<string, string[]>;
   /** Pods that no controller makes again. */
   alone: string[];
@@ -127,9 +127,10 @@ export async function lookAt(api: Pick<ApiClient, 'get' | 'list'>, host: string)
 
 function membersOf(pods: V1Pod[]): Look['members'] {
   const members: Look['members'] = {};
-  for (const { metadata, spec } of pods.filter((pod) => makerOf(pod) === 'DaemonSet' && podReady(pod))) {
+  for (const { metadata, spec } of pods.filter((pod) => pod.metadata?.labels?.app && podReady(pod))) {
     const key = `${metadata?.namespace}/${metadata?.labels?.app}`;
-    members[key] = [...(members[key] ?? []), spec?.nodeName ?? ''];
+    members[key] ??= [];
+    members[key].push(spec?.nodeName ?? '');
   }
   return members;
 }

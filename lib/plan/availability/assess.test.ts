@@ -104,9 +104,12 @@ describe('how it comes back', () => {
     });
   });
 
-  test('a console replica on Ceph waits for eviction, then for its volume to be taken from the dead node', () => {
-    const ceph = buildPlan(['all ceph', 'all ceph', 'all ceph'], { ...outside, storage: { kind: 'ceph' } });
-    expect(verdict(ceph, 'rainbond-console', ['host:1']).back).toEqual({ kind: 'seconds', from: 710, to: 710 });
+  test('a console replica on a block device waits for eviction, then for its volume to be taken from the dead node', () => {
+    const plan = buildPlan(['all', 'all', 'all'], {
+      ...outside,
+      storage: { kind: 'storage-class', name: 'block', shared: false },
+    });
+    expect(verdict(plan, 'rainbond-console', ['host:1']).back).toEqual({ kind: 'seconds', from: 710, to: 710 });
   });
 });
 

@@ -1,4 +1,4 @@
-import { choices, type EntrySlot, isEntry, type Section, type Slot, slots, storedOnly } from '@/lib/modules/choices';
+import { choices, type EntrySlot, isEntry, type Section, type Slot, slots } from '@/lib/modules/choices';
 import { entryTraits } from '@/lib/modules/entry/of-plan';
 import { rolesOfSection, traitsOf } from '@/lib/modules/of-plan';
 import { entrySchema, type Plan, type PlanHost, planSchema, type ServiceRole } from '../schema';
@@ -27,7 +27,7 @@ function kindIn({ entry, ...plan }: Plan, slot: Slot): string {
 export function serviceIn(plan: Plan, slot: Slot): ServiceChoice | null {
   const kind = kindIn(plan, slot);
   const choice = `${slot}/${kind}` as ServiceChoice;
-  return serviceChoices.includes(choice) || kind in storedOnly[slot] ? choice : null;
+  return serviceChoices.includes(choice) ? choice : null;
 }
 
 /**

@@ -59,16 +59,14 @@ test('every other choice is named with its field', () => {
     choices((plan) => {
       plan.kubernetes.distribution = 'rke2';
       plan.kubernetes.cni = 'calico';
-      plan.storage = storageSchema.parse({ kind: 'ceph' });
     }),
   ).toEqual([
     ['rke2', 'kubernetes.distribution'],
     ['calico', 'kubernetes.cni'],
-    ['ceph', 'storage.kind'],
   ]);
 });
 
-test('each kind of storage, etcd, registry, database and Rainbond is named by itself', () => {
+test('each kind of storage, etcd, registry, database and Rainbond can be installed', () => {
   const kinds = [
     ...(['built-in', 'storage-class', 'external-nfs', 'nfs-server', 'ceph'] as const).map(
       (kind) => (plan: Plan) => void Object.assign(plan, { storage: storageSchema.parse({ kind }) }),
@@ -84,7 +82,7 @@ test('each kind of storage, etcd, registry, database and Rainbond is named by it
       (kind) => (plan: Plan) => void Object.assign(plan, { rainbond: rainbondSchema.parse({ kind }) }),
     ),
   ];
-  expect(kinds.flatMap(choices)).toEqual([['ceph', 'storage.kind']]);
+  expect(kinds.flatMap(choices)).toEqual([]);
 });
 
 test('hosts that run etcd apart from control planes do nothing else; a mixture is a rule’s to refuse', () => {
@@ -96,13 +94,13 @@ test('hosts that run etcd apart from control planes do nothing else; a mixture i
   expect(choices(({ hosts }) => void (hosts[0] as PlanHost).roles.splice(1, 1))).toEqual([]);
 });
 
-test('a jump host and a service role are found on their host', () => {
+test('a jump host and a service role can be installed', () => {
   expect(
     choices(({ hosts }) => {
       (hosts[1] as PlanHost).ssh.via = [{ address: '10.0.0.1', port: 22, user: 'ops', credential: 'k' }];
       (hosts[2] as PlanHost).roles.push('ceph');
     }),
-  ).toEqual([['serviceRole', 'hosts.2.roles']]);
+  ).toEqual([]);
 });
 
 describe('plan.unsupported', () => {
@@ -110,10 +108,9 @@ describe('plan.unsupported', () => {
     accepted: [{ title: 'what a runbook carries out' }],
     rejected: [
       {
-        title: 'Calico and a managed service',
-        plan: ({ kubernetes, hosts }) => {
+        title: 'Calico',
+        plan: ({ kubernetes }) => {
           kubernetes.cni = 'calico';
-          (hosts[0] as PlanHost).roles.push('ceph');
         },
         findings: [
           {
@@ -122,13 +119,6 @@ describe('plan.unsupported', () => {
             path: 'kubernetes.cni',
             values: { choice: 'calico' },
             fix: 'set-cni',
-          },
-          {
-            severity: 'block',
-            section: 'hosts',
-            hosts: ['node-1'],
-            path: 'hosts.0.roles',
-            values: { choice: 'serviceRole' },
           },
         ],
       },

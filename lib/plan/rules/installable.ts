@@ -1,5 +1,5 @@
-import { sections, storedOnly } from '@/lib/modules/choices';
-import { firstNetwork, isStoredOnly } from '@/lib/modules/of-plan';
+import { storedOnly } from '@/lib/modules/choices';
+import { firstNetwork } from '@/lib/modules/of-plan';
 import { etcdHostsOf } from '@/lib/plan/etcd-layout';
 import { type Found, rule } from '@/lib/plan/rule';
 import { setCni } from './kubernetes';
@@ -10,21 +10,14 @@ export const planUnsupported = rule('plan.unsupported', 'hosts', ({ plan }) => {
   const found: Found[] = [];
   const say = (choice: string, path: string, more: Partial<Found>) =>
     found.push({ severity: 'block', path, values: { choice }, ...more });
-  const installer = storedOnly.distribution[distribution];
-  if (installer) say(installer, 'kubernetes.distribution', { section: 'kubernetes' });
-  if (storedOnly.network[cni]) {
+  if (storedOnly.distribution.includes(distribution))
+    say(distribution, 'kubernetes.distribution', { section: 'kubernetes' });
+  if (storedOnly.network.includes(cni)) {
     const fix = setCni.offer({ cni: firstNetwork(plan) });
     say(cni, 'kubernetes.cni', { section: 'kubernetes', fix });
   }
-  for (const section of sections) {
-    const choice = storedOnly[section][plan[section].kind];
-    if (choice) say(choice, `${section}.kind`, { section });
-  }
   const shared = etcdHostsOf(plan).filter(({ roles }) => roles.length > 1);
   if (shared.length > 0) say('etcdShared', 'hosts', { hosts: shared.map((host) => host.name) });
-  plan.hosts.forEach((host, index) => {
-    if (host.roles.some(isStoredOnly)) say('serviceRole', `hosts.${index}.roles`, { hosts: [host.name] });
-  });
   return found;
 });
 

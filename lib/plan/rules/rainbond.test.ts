@@ -164,14 +164,14 @@ describe('plan.rainbond.console', () => {
       {
         title: 'two on a volume that one node mounts at a time',
         ...replicas(2, (plan) => {
-          plan.storage = storageSchema.parse({ kind: 'ceph' });
+          plan.storage = storageSchema.parse({ kind: 'storage-class', name: 'block', shared: false });
         }),
         findings: [found('attached', 'single-console', 'block')],
       },
       {
         title: 'two on such a volume, where one host runs all pods',
         ...replicas(2, (plan) => {
-          plan.storage = storageSchema.parse({ kind: 'ceph' });
+          plan.storage = storageSchema.parse({ kind: 'storage-class', name: 'block', shared: false });
           plan.hosts = plan.hosts.slice(0, 1);
         }),
         findings: [found('oneNode', 'single-console')],

@@ -60,7 +60,7 @@ export const storagePlans: Expectation[] = [
       '1 lost': { 'storage-io': 'degraded', 'storage-data': 'up' },
       '1 2 lost': { 'storage-io': 'down', 'storage-data': 'up' },
       '1 2 3 lost': { 'storage-data': 'data-lost' },
-      '3': { 'rainbond-console': '~degraded' },
+      '3': { 'rainbond-console': 'up' },
     },
     sets: { 'storage-io': ['2 of 1 2 3'], 'storage-data': ['3 of 1 2 3'] },
     points: [],

@@ -29,6 +29,10 @@ files:
   - {path: "packages/rocky-9/x86_64/repodata/primary.xml", sizeBytes: 100000, sha256: 399ef6a4f147d104a303edf73d02c492ffc98780381d5b9f761beccc8db26fbd}
   - {path: "manifests/kube-flannel.yml", sizeBytes: 600, sha256: 55e3fab44319923adefcfe5d970dae185a066b35ebeca3b4f0f4908f12f3f956}
   - {path: "longhorn/longhorn-1.12.1.yaml", sizeBytes: 207054, sha256: 41648963af867ac1d0c85755fb53cf61cacd57c9bb22e1942e3fb0439eeb04fd}
+  - {path: "rook/rook-1.20.6-crds.yaml", sizeBytes: 965431, sha256: 7fa7462d44b35d636703a03a88120030692a06a05ac91ec253200cb4ae8c37cf}
+  - {path: "rook/rook-1.20.6-common.yaml", sizeBytes: 28709, sha256: 2d59b3093446dcf7dd69c73ebaef2d41e8cdfd14af564c2e885d49ab8d190457}
+  - {path: "rook/rook-1.20.6-csi-operator.yaml", sizeBytes: 394233, sha256: de0bf9160c8370220353d7140a4b60ee6d4b8eda5e260f395fd00cbdc1059ffb}
+  - {path: "rook/rook-1.20.6-operator.yaml", sizeBytes: 12450, sha256: c69bb7309b6dfc34a1eeab658a1f9c825c7d156fb26dc1a6a824f6a9735761a4}
   - {path: "charts/rainbond-6.9.3.tgz", sizeBytes: 60000, sha256: 27adb7bb31681db3032e46cde0a0e9c28b4b0a25d03dde5c58e08ad98b5608cf}
   - {path: "charts/rainbond-cluster-5.17.3.tgz", sizeBytes: 60000, sha256: dde0f7d402e1c429b9cf4aba355a16e2d26be48520715f01d37888d63e78e8b7}
   - {path: "images/rainbond-6.9.3.tar.zst", sizeBytes: 24000000, sha256: d2c3f8e0ae6d38feccd4504b88f6e6c89f21361532cc583d92816fbb8506b837}

@@ -59,7 +59,7 @@ describe('plan.rainbond.ha', () => {
         ...enabled(true, (plan) => {
           plan.database = { kind: 'built-in' };
           plan.etcd = { kind: 'built-in' };
-          plan.storage = storageSchema.parse({ kind: 'ceph' });
+          plan.storage = storageSchema.parse({ kind: 'storage-class', name: 'block', shared: false });
         }),
         findings: [
           { severity: 'block', section: 'database', path: 'database.kind', values: { problem: 'database', hosts: 3 } },

@@ -68,11 +68,11 @@ export const planRainbondReplicas = rule('plan.rainbond.replicas', 'rainbond', (
   return found === 1 && gateways > 1 ? say('warn', 'fewer', 2) : [];
 });
 
-/** A class that reserves what is asked for (Ceph, a cloud's disks) has to have it. NFS doesn't count, and Longhorn is told to promise more. */
+/** A class that reserves what is asked for (a cloud's disks) has to have it. NFS and CephFS don't count, and Longhorn is told to promise more. */
 export const planRainbondClaims = rule('plan.rainbond.claims', 'storage', ({ plan }) => {
   const { rainbond, storage } = plan;
   if (rainbond.kind !== '6.x' || !rainbond.sharedVolumes) return [];
-  if (storage.kind !== 'storage-class' && storage.kind !== 'ceph') return [];
+  if (storage.kind !== 'storage-class') return [];
   const claims = rainbondClaims(plan);
   const values = {
     total: claims.reduce((sum, { gib }) => sum + gib, 0),

@@ -1,7 +1,13 @@
+import { hostId, schedulable } from '@/lib/plan/availability/holders';
+import { diskPath, type HostFacts } from '@/lib/plan/facts';
+import { giveRole } from '@/lib/plan/fixes/roles';
 import { type Found, rule } from '@/lib/plan/rule';
-import { hostsWithRole } from '@/lib/plan/schema';
+import { hostsWithRole, type Plan } from '@/lib/plan/schema';
+import { onExistingCluster } from '../../of-plan';
+import { diskAt, diskProblem, isLoop, leastGib } from './disks';
+import { newestKubernetes, rookRelease } from './release';
 
-/** Three copies with min_size 2 go on after the loss of one host; two stop, one loses data (Ceph, "Pools": size, min_size). */
+/** Three copies with min_size 2 go on after the loss of one host; two go on with a single one, one loses data (Ceph, "Pools": size, min_size). */
 const safeCopies = 3;
 
 export const planStorageCopies = rule('plan.storage.copies', 'storage', ({ plan }) => {
@@ -17,4 +23,66 @@ export const planStorageCopies = rule('plan.storage.copies', 'storage', ({ plan 
   return [{ severity: 'warn', path, values: { problem: copies === 1 ? 'one' : 'two', ...values } } satisfies Found];
 });
 
-export default [planStorageCopies];
+/** With their places in the plan. */
+const cephHosts = (plan: Plan) =>
+  plan.storage.kind === 'ceph' && !onExistingCluster(plan)
+    ? plan.hosts.flatMap((host, index) => (host.roles.includes('ceph') ? [{ host, index }] : []))
+    : [];
+
+/** Where Rook runs. */
+export const planStorageRook = rule('plan.storage.rook', 'storage', ({ plan }): Found[] => {
+  if (plan.storage.kind !== 'ceph') return [];
+  const path = 'storage.kind';
+  // Rook of a cluster that exists is its owner's to install.
+  if (onExistingCluster(plan)) return [{ severity: 'block', path, values: { problem: 'existing' } }];
+  const takePods = schedulable(plan);
+  const found = cephHosts(plan)
+    .filter(({ index }) => !takePods.includes(hostId(index)))
+    .map(
+      ({ host: { name: host } }): Found => ({
+        severity: 'block',
+        hosts: [host],
+        path,
+        values: { problem: 'tainted', host },
+        fix: host === '' ? null : giveRole.offer({ host, role: 'worker' }),
+      }),
+    );
+  const minor = Number(plan.kubernetes.version.split('.')[1]);
+  if (!(minor > newestKubernetes)) return found;
+  const values = { problem: 'version', rook: rookRelease, found: `1.${minor}`, needed: `1.${newestKubernetes}` };
+  return [...found, { severity: 'block', risk: true, path, values }];
+});
+
+function problemOf(path: string, before: string[], facts: HostFacts | undefined): string | null {
+  if (!diskPath.test(path)) return 'format';
+  const disk = diskAt(facts, path);
+  if (before.some((other) => other === path || disk?.paths.includes(other))) return 'twice';
+  if (!facts?.wholeDisks) return null;
+  return disk ? diskProblem(disk) : 'gone';
+}
+
+/** Each host has disks chosen, and they were empty when they were seen last. */
+export const planStorageDisks = rule('plan.storage.disks', 'storage', ({ plan, facts }) =>
+  cephHosts(plan).flatMap(({ host: { name: host, disks = [] }, index }) => {
+    const say = (severity: Found['severity'], problem: string, found: string): Found[] => [
+      { severity, hosts: [host], path: `hosts.${index}.disks`, values: { problem, host, found, needed: leastGib } },
+    ];
+    if (disks.length === 0) return say('block', 'none', '');
+    return disks.flatMap((path, at) => {
+      const problem = problemOf(path, disks.slice(0, at), facts[host]);
+      if (problem) return say('block', problem, path);
+      return isLoop(diskAt(facts[host], path)) ? say('warn', 'loop', path) : [];
+    });
+  }),
+);
+
+/** The second confirmation. It is for these disks at this address: any other asks again. */
+export const planStorageErase = rule('plan.storage.erase', 'storage', ({ plan }) =>
+  cephHosts(plan).flatMap(({ host: { name: host, address, disks = [] } }): Found[] => {
+    if (disks.length === 0) return [];
+    const values = { host, address, disks: disks.toSorted().join(', '), count: disks.length };
+    return [{ severity: 'block', risk: true, hosts: [host], path: 'storage.kind', values }];
+  }),
+);
+
+export default [planStorageCopies, planStorageRook, planStorageDisks, planStorageErase];

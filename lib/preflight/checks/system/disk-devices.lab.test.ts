@@ -1,7 +1,11 @@
-import { afterAll, describe, expect, test } from 'vitest';
+import { execFileSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { labWanted } from '@/lib/hosts/lab-target';
 import { closeLab, labSh, outcomeOnLab } from '../../lab';
-import { during, faked, shadowed } from '../testing-lab';
+import { during, faked } from '../testing-lab';
 import { diskDeviceChecks } from './disk-devices';
 
 const [rotational, empty] = diskDeviceChecks;
@@ -31,15 +35,18 @@ describe.runIf(labWanted && rotational && empty)('a lab host', { timeout: 60_000
     expect(outcome).toMatchObject({ state: 'not-run', reason: 'unsupported' });
   });
 
-  test('block.empty: a host whose disks are all in use blocks, faked reading: one more disk passes', async () => {
+  test('block.empty: a host without a spare disk blocks; an empty one passes until something is made on it', async () => {
     expect(await outcomeOnLab(empty)).toMatchObject({ severity: 'block', values: { count: 0 } });
-    const more = shadowed(
-      'lsblk',
-      `/usr/bin/lsblk "$@"; echo 'NAME="/dev/vdz" TYPE="disk" SIZE="21474836480" RO="0" FSTYPE="" MOUNTPOINT="" PKNAME=""'`,
-    );
-    expect(await during(more, () => outcomeOnLab(empty))).toMatchObject({
-      state: 'passed',
-      values: { devices: '/dev/vdz' },
+    const file = path.join(tmpdir(), `slipway-disk-${process.pid}`);
+    execFileSync('truncate', ['-s', '10G', file]);
+    const device = execFileSync('losetup', ['--find', '--show', file], { encoding: 'utf8' }).trim();
+    rmSync(file);
+    onTestFinished(() => void execFileSync('losetup', ['--detach', device]));
+    const node = `mknod ${device} b $(tr : ' ' < /sys/block/${path.basename(device)}/dev)`;
+    await during([node, `rm -f ${device}`], async () => {
+      expect(await outcomeOnLab(empty)).toMatchObject({ state: 'passed', values: { devices: device } });
+      await labSh(`mkswap -q ${device}`);
+      expect(await outcomeOnLab(empty)).toMatchObject({ severity: 'block' });
     });
   });
 });

@@ -31,40 +31,24 @@ test('disk.rotational: concerns hosts of etcd and builds', () => {
 });
 
 const gib = 2 ** 30;
-const device = (name: string, bytes: number, more: Record<string, string> = {}) => {
-  const pairs = { NAME: name, TYPE: 'disk', SIZE: bytes, RO: '0', FSTYPE: '', MOUNTPOINT: '', PKNAME: '', ...more };
-  return Object.entries(pairs)
-    .map(([key, value]) => `${key}="${value}"`)
-    .join(' ');
-};
-const system = [
-  device('/dev/sda', 100 * gib),
-  device('/dev/sda1', gib, { TYPE: 'part', FSTYPE: 'vfat', MOUNTPOINT: '/boot/efi', PKNAME: '/dev/sda' }),
-  device('/dev/sda2', 99 * gib, { TYPE: 'part', FSTYPE: 'xfs', MOUNTPOINT: '/', PKNAME: '/dev/sda' }),
-];
-const listed = (...devices: string[]) => `${[...system, ...devices].join('\n')}\n`;
+const listed = (content: string, bytes: number) =>
+  `sda ${100 * gib} used /dev/sda\nsdb ${bytes} ${content} /dev/sdb\nlisted\n`;
 
 test('block.empty: a raw disk of exactly 10 GiB passes, one byte less blocks', () => {
-  expect(judged(empty, listed(device('/dev/sdb', 10 * gib)))).toMatchObject({
+  expect(judged(empty, listed('empty', 10 * gib))).toMatchObject({
     state: 'passed',
     values: { count: 1, devices: '/dev/sdb' },
   });
-  expect(judged(empty, listed(device('/dev/sdb', 10 * gib - 1)))).toMatchObject({
+  expect(judged(empty, listed('empty', 10 * gib - 1))).toMatchObject({
     severity: 'block',
     values: { count: 0, devices: '' },
     evidence: expect.stringContaining('/dev/sdb'),
   });
 });
 
-test.each([
-  ['a file system', device('/dev/sdb', 20 * gib, { FSTYPE: 'ext4' })],
-  ['a member of LVM', device('/dev/sdb', 20 * gib, { FSTYPE: 'LVM2_member' })],
-  ['a mounted disk', device('/dev/sdb', 20 * gib, { MOUNTPOINT: '/data' })],
-  ['a read-only disk', device('/dev/sdb', 20 * gib, { RO: '1' })],
-  ['compressed memory', device('/dev/zram0', 20 * gib)],
-  ['a CD', device('/dev/sr0', 20 * gib, { TYPE: 'rom' })],
-])('block.empty: %s is no empty device', (_title, row) => {
-  expect(judged(empty, listed(row))).toMatchObject({ state: 'finding', values: { count: 0 } });
+test('block.empty: a disk that the cluster’s own Ceph has passes, one with anything else does not', () => {
+  expect(judged(empty, listed('ceph', 20 * gib))).toMatchObject({ state: 'passed' });
+  expect(judged(empty, listed('used', 20 * gib))).toMatchObject({ state: 'finding', values: { count: 0 } });
 });
 
 test('block.empty: concerns hosts that carry Ceph', () => {

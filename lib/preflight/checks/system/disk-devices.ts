@@ -1,5 +1,8 @@
+import { parseDisks } from '@/lib/hosts/parse-disks';
+import { diskProblem, leastGib } from '@/lib/modules/storage/ceph/disks';
 import { waitingForDisk } from '@/lib/plan/disk-needs';
 import type { PlanHost } from '@/lib/plan/schema';
+import { scriptFile } from '@/lib/text/script-file';
 import { type CheckContext, finding, notRun, passed, unreadable } from '../../check';
 import { checkScript } from '../../host-script';
 import { runsKubernetes } from '../applies';
@@ -25,61 +28,19 @@ const rotational = hostCheck({
   },
 });
 
-/** Rook makes no OSD of anything smaller in our plans: kURL asks for one device of 10 GiB. */
-const leastGib = 10;
-
-type Device = {
-  name: string;
-  type: string;
-  bytes: number;
-  readOnly: boolean;
-  filesystem: string;
-  mount: string;
-  parent: string;
-};
-
-function devicesOf(lines: string[]): Device[] | null {
-  const devices = lines.map((line) => {
-    const pair = Object.fromEntries([...line.matchAll(/([A-Z]+)="([^"]*)"/g)].map(([, key, value]) => [key, value]));
-    return {
-      name: pair.NAME ?? '',
-      type: pair.TYPE ?? '',
-      bytes: Number(pair.SIZE ?? Number.NaN),
-      readOnly: pair.RO === '1',
-      filesystem: pair.FSTYPE ?? '',
-      mount: pair.MOUNTPOINT ?? '',
-      parent: pair.PKNAME ?? '',
-    };
-  });
-  return devices.length > 0 && devices.every(({ name, bytes }) => name !== '' && bytes >= 0) ? devices : null;
-}
-
-/** lsblk calls these disks too, and they hold no data. */
-const noDisks = /^\/dev\/(zram|ram|nbd|rbd|fd|loop)/;
-
 const empty = hostCheck({
   id: 'block.empty',
   section: 'storage',
   source: 'Rook “Prerequisites”: a raw device without partitions or file system; kURL ≥ 10 GiB',
   appliesTo: ({ plan }: CheckContext, host) => plan.storage.kind === 'ceph' && host.roles.includes('ceph'),
   byHand: () => 'lsblk -f',
-  tools: ['lsblk'],
-  script: () => 'lsblk -b -n -p -P -o NAME,TYPE,SIZE,RO,FSTYPE,MOUNTPOINT,PKNAME',
+  tools: ['blkid'],
+  script: () => `${scriptFile('lib/hosts/disks.sh')}\nlist_disks\necho listed`,
   judge: (reading) => {
-    const devices = devicesOf(linesOf(reading.stdout));
-    if (!devices) return unreadable(reading);
-    const parents = new Set(devices.map(({ parent }) => parent));
-    const raw = devices.filter(
-      ({ name, type, bytes, readOnly, filesystem, mount }) =>
-        type === 'disk' &&
-        !noDisks.test(name) &&
-        !readOnly &&
-        filesystem === '' &&
-        mount === '' &&
-        !parents.has(name) &&
-        bytes >= leastGib * 2 ** 30,
-    );
-    const values = { count: raw.length, devices: raw.map(({ name }) => name).join(', '), needed: leastGib };
+    const lines = linesOf(reading.stdout);
+    if (lines.at(-1) !== 'listed') return unreadable(reading);
+    const raw = parseDisks(lines).filter((disk) => diskProblem(disk) === null);
+    const values = { count: raw.length, devices: raw.map(({ name }) => `/dev/${name}`).join(', '), needed: leastGib };
     return raw.length > 0 ? passed(values) : finding('block', values, reading.stdout);
   },
 });

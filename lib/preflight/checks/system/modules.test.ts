@@ -119,4 +119,18 @@ test('mod.iscsi_tcp: concerns Longhorn, whose volumes need it', () => {
   expect(judged(check, 'iscsi_tcp absent\n', longhorn)).toMatchObject({ severity: 'block' });
 });
 
-for (const check of moduleChecks) testUnreadable(check, proxy('ipvs'));
+const withCeph = (mounter: string) =>
+  contextOf({
+    plan: samplePlan((plan) => {
+      plan.storage = storageSchema.parse({ kind: 'ceph', mounter });
+    }),
+  });
+
+test('mod.ceph: asks for the module of the client that the plan has', () => {
+  const check = checkOf('mod.ceph');
+  const read = 'ceph absent\nfuse active\ndm_mod loadable\n';
+  expect(judged(check, read, withCeph('kernel'))).toMatchObject({ severity: 'block', values: { modules: 'ceph' } });
+  expect(judged(check, read, withCeph('fuse'))).toMatchObject({ state: 'passed' });
+});
+
+for (const check of moduleChecks) testUnreadable(check, check.id === 'mod.ceph' ? withCeph('kernel') : proxy('ipvs'));

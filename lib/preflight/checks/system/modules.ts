@@ -33,6 +33,12 @@ const matches: Part[] = [
   { module: 'xt_statistic', option: 'NETFILTER_XT_MATCH_STATISTIC' },
 ];
 const iscsi: Part = { module: 'iscsi_tcp', option: 'ISCSI_TCP' };
+const cephClients: Record<'kernel' | 'fuse', Part> = {
+  kernel: { module: 'ceph', option: 'CEPH_FS' },
+  fuse: { module: 'fuse', option: 'FUSE_FS' },
+};
+/** Rook asks for its version before it prepares any disk. */
+const deviceMapper: Part = { module: 'dm_mod', option: 'BLK_DEV_DM' };
 const ipvs: Part[] = [
   { module: 'ip_vs', option: 'IP_VS' },
   { module: 'ip_vs_rr', option: 'IP_VS_RR' },
@@ -74,6 +80,7 @@ const sections: Partial<Record<string, PlanSection>> = {
   'mod.vxlan': 'kubernetes',
   'mod.ip_vs': 'kubernetes',
   'mod.iscsi_tcp': 'storage',
+  'mod.ceph': 'storage',
 };
 
 /** All parts are needed, but of `oneOf` one set will do. Ours loads what can be loaded, so that isn't a finding. */
@@ -163,6 +170,12 @@ const subjects: Subject[] = [
     source: 'Longhorn “Installation requirements”: volumes are iSCSI disks',
     parts: () => [iscsi],
     applies: ({ storage }) => storage.kind === 'longhorn',
+  },
+  {
+    id: 'mod.ceph',
+    source: 'Rook “Prerequisites”: CephFS',
+    parts: ({ storage }) => [cephClients[storage.kind === 'ceph' ? storage.mounter : 'kernel'], deviceMapper],
+    applies: ({ storage }) => storage.kind === 'ceph',
   },
 ];
 

@@ -1,0 +1,229 @@
+import { expect, type Page, test } from '@playwright/test';
+import { takeover } from '@/lib/modules/storage/ceph/availability';
+import { type RunningConsole, startConsole } from './console';
+import {
+  acceptAnew,
+  acceptRisk,
+  createOwner,
+  install,
+  openStep,
+  planAddress,
+  planForLab,
+  review,
+  saved,
+  setRoles,
+} from './journey';
+import { type LabFacts, lab } from './lab';
+import { picturesOf } from './looks';
+import { reviewRemoval, startRemoval } from './operations';
+import { bundledImage, choose } from './rainbond';
+import { endsWell, failureOf } from './run-log';
+
+/** The real Rook and Ceph on a loop device of each host, mounted by ceph-fuse. node1 is the only control plane, and node3 is lost. */
+test.describe.configure({ mode: 'serial', timeout: 40 * 60_000 });
+test.skip(!process.env.LAB_CEPH, 'asked for by name: see CONTRIBUTING.md');
+
+const names = ['node1', 'node2', 'node3'];
+const slowly = { timeout: 10 * 60_000, intervals: [3_000] };
+let facts: LabFacts;
+let running: RunningConsole;
+let page: Page;
+let plan = '';
+
+test.beforeAll(async ({ browser }) => {
+  test.setTimeout(10 * 60_000);
+  await lab.run('bundle', 'standin', 'ceph');
+  facts = await lab.fresh(3);
+  await lab.run('disk', ...names);
+  running = await startConsole();
+  page = await browser.newPage();
+  await createOwner(page, running.ownerLink);
+});
+test.afterAll(async () => {
+  if (process.env.SLIPWAY_E2E_KEEP) return;
+  await running?.stop(page);
+  await lab.run('down');
+});
+
+const disksOf = (host: string) => page.getByRole('group', { name: `Disks of ${host}` });
+const disk = '/dev/disk/by-id/lab-*';
+const ceph = (args: string) =>
+  lab.kubectl(
+    'node1',
+    `-n rook-ceph exec deployment/rook-ceph-operator -- ceph --conf /var/lib/rook/rook-ceph/rook-ceph.config ${args}`,
+  );
+
+async function giveDisk(host: string): Promise<void> {
+  await disksOf(host)
+    .getByRole('checkbox', { name: /20 GiB/ })
+    .check();
+  await acceptRisk(page, `Ceph overwrites a disk of ${host}`, 'It was made for this test');
+}
+
+async function started(): Promise<void> {
+  await page.goto(plan);
+  await review(page);
+  await install(page);
+}
+const installed = () => endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 35 * 60_000);
+
+async function storageIs(said: string | RegExp): Promise<void> {
+  await page.goto(`${plan}/cluster`);
+  await expect(page.locator('[data-capability="storage-io"]')).toContainText(said, slowly);
+}
+
+/** Names of the files that the pod on node2 has saved, in their order. Each is the second at which it was begun. */
+const acknowledged = async () => (await lab.ssh('node2', 'cat /var/acknowledged/list || true')).match(/\d+/g) ?? [];
+async function goesOn(): Promise<void> {
+  const before = (await acknowledged()).length;
+  await expect.poll(async () => (await acknowledged()).length, slowly).toBeGreaterThan(before + 3);
+}
+/** Those that a pod on another node doesn't find. */
+async function lost(): Promise<string[]> {
+  const wanted = await acknowledged();
+  const there = new Set((await lab.kubectl('node1', "exec deployment/reader -- sh -c 'cat /data/*'")).split('\n'));
+  return wanted.filter((name) => !there.has(name));
+}
+
+const user = (name: string, node: string, script: string) => `---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      nodeName: ${node}
+      terminationGracePeriodSeconds: 1
+      containers:
+      - name: main
+        image: ${bundledImage}
+        command: [sh, -c, '${script}']
+        volumeMounts: [{name: data, mountPath: /data}, {name: list, mountPath: /acknowledged}]
+      volumes:
+      - {name: data, persistentVolumeClaim: {claimName: written}}
+      - {name: list, hostPath: {path: /var/acknowledged, type: DirectoryOrCreate}}
+`;
+
+test('only an empty disk can be chosen, and each has to be confirmed', async () => {
+  await lab.ssh('node3', `mkswap -q ${disk}`);
+  await planForLab(page, facts);
+  plan = planAddress(page);
+  await openStep(page, 'Hosts');
+  await setRoles(page, { node1: ['control plane', 'etcd', 'worker'], node2: ['worker'], node3: ['worker'] });
+  await openStep(page, 'Storage');
+  await choose(page, /^Storage$/, /^Ceph on empty disks/);
+  await page.getByRole('radio', { name: /^ceph-fuse/ }).check();
+  await giveDisk('node1');
+  await disksOf('node2').getByRole('checkbox').check();
+  await expect(disksOf('node3').getByRole('checkbox')).toBeDisabled();
+  await expect(disksOf('node3')).toContainText(/Not empty.*No disk of node3 is chosen/);
+  await saved(page);
+  await picturesOf(page, 'lab-ceph-form', () => page.locator('[data-path="hosts.2.disks"]').scrollIntoViewIfNeeded());
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto(`${plan}/review`);
+  await expect(page.getByText('Ceph overwrites a disk of node2').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Install on 3 hosts' })).toBeDisabled();
+
+  await lab.ssh('node3', `wipefs -aq ${disk}`);
+  await page.goto(plan);
+  await openStep(page, 'Storage');
+  await page.getByRole('button', { name: 'Read the disks again' }).click();
+  await giveDisk('node2');
+  await giveDisk('node3');
+});
+
+test('a disk that was taken meanwhile stops the install, and keeps what it has', async () => {
+  await page.goto(plan);
+  await review(page);
+  await install(page);
+  await expect.poll(() => lab.ssh('node3', 'command -v kubelet || true'), slowly).toContain('kubelet');
+  await lab.ssh('node3', `mkswap -q ${disk}`);
+  await expect(failureOf(page)).toContainText('is not empty any more', slowly);
+  await picturesOf(page, 'lab-ceph-disk-taken', () => expect(page.locator('main h1')).toBeVisible());
+  expect(await lab.ssh('node3', `blkid -p ${disk}`)).toContain('swap');
+  await lab.ssh('node3', `wipefs -aq ${disk}`);
+});
+
+test('Ceph takes the disks, and what one node writes another one reads', async () => {
+  await page
+    .getByRole('button', { name: /^Retry .* on node3$/ })
+    .first()
+    .click();
+  await expect(failureOf(page)).toBeHidden(slowly);
+  await installed();
+  expect(await ceph('osd stat')).toMatch(/^3 osds: 3 up/);
+  // Hosts see the disk of this machine, which may be fuller than monitors like.
+  await ceph('config set mon mon_data_avail_warn 5');
+  await lab.apply(
+    'node1',
+    `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: written}
+spec: {storageClassName: rook-cephfs, accessModes: [ReadWriteMany], resources: {requests: {storage: 200Gi}}}
+${user('writer', 'node2', 'while sleep 1; do now=$(date +%s); echo $now | dd of=/data/$now conv=fsync && echo $now >> /acknowledged/list; done')}
+${user('reader', 'node1', 'sleep 86400')}`,
+  );
+  await lab.kubectl('node1', 'rollout status deployment/reader --timeout=5m');
+  await goesOn();
+  expect(await lost()).toEqual([]);
+  await storageIs('Up');
+});
+
+test('a second install changes nothing', async () => {
+  await started();
+  await endsWell(page, page.getByText('Succeeded'));
+  await expect(page.getByText('Nothing had to be changed')).toBeVisible();
+});
+
+test('a host is lost with its disk: writes go on, none is lost, and the page has Ceph’s words', async () => {
+  const before = (await acknowledged()).length;
+  await lab.run('down', 'node3');
+  await goesOn();
+  await storageIs(/Ceph: .*osds down/);
+  await picturesOf(page, 'lab-ceph-degraded', () => expect(page.getByText(/osds down/).first()).toBeVisible(slowly));
+  await goesOn();
+  const times = (await acknowledged()).slice(before - 1).map(Number);
+  const pause = Math.max(...times.map((time, at) => time - (times[at - 1] ?? time)));
+  console.log(`lost host: ${pause} s without writes; the plan says ${takeover.from} to ${takeover.to}`);
+  expect(await lost()).toEqual([]);
+});
+
+test('its replacement gets a disk, and Ceph has three copies again', async () => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await lab.run('up', 'node3');
+  await lab.run('disk', 'node3');
+  facts = await lab.facts(3);
+  await acceptAnew(page, facts, 'node3');
+  await openStep(page, 'Storage');
+  await disksOf('node3')
+    .getByRole('checkbox', { name: /^\/dev/ })
+    .click();
+  await giveDisk('node3');
+  await started();
+  await installed();
+  await expect.poll(() => ceph('pg stat'), slowly).toMatch(/^(\d+) pgs: \1 active\+clean;/);
+  expect(await ceph('osd stat')).toMatch(/: 3 up .* 3 in/);
+  await storageIs('Up');
+  await goesOn();
+  expect(await lost()).toEqual([]);
+});
+
+test('all three lose their power, and the volume comes back by itself', async () => {
+  await lab.run('kill', ...names);
+  await lab.run('start', ...names);
+  await goesOn();
+  await expect.poll(() => lost().catch(String), slowly).toEqual([]);
+  await storageIs('Up');
+});
+
+test('a host leaves while it runs, once the risk is accepted; volumes go on', async () => {
+  await reviewRemoval(page, plan, 'node3');
+  await expect(page.getByText(/^Ceph has a copy less/)).toBeVisible();
+  await page.getByRole('checkbox', { name: 'I accept the risks that are listed here' }).check();
+  await startRemoval(page, 'lab', 'node3');
+  await endsWell(page, page.getByText('node3 has left the cluster'));
+  await goesOn();
+  expect(await lost()).toEqual([]);
+});

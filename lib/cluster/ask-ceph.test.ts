@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { askCeph } from './ask-ceph';
+
+const ask = (ceph: object, ageMs = 0) => {
+  const status = { ceph: { lastChecked: new Date(Date.now() - ageMs).toISOString(), ...ceph } };
+  return askCeph({ get: async <T>() => ({ status }) as T }, AbortSignal.timeout(1000));
+};
+const down = {
+  AUTH_INSECURE_KEYS_ALLOWED: { message: 'muted' },
+  OSD_DOWN: { message: '1 osds down' },
+  MON_DOWN: { message: '1/3 mons down, quorum a,b' },
+};
+
+test('a warning is told in Ceph’s words', async () => {
+  expect(await ask({ health: 'HEALTH_OK' })).toMatchObject({ state: 'up' });
+  expect(await ask({ health: 'HEALTH_WARN', details: down })).toEqual({
+    state: 'limited',
+    found: '1 osds down; 1/3 mons down, quorum a,b',
+  });
+});
+
+test('what stops reads or writes is down, although Ceph only warns of it', async () => {
+  const message = 'Reduced data availability: 49 pgs inactive';
+  expect(await ask({ health: 'HEALTH_WARN', details: { ...down, PG_AVAILABILITY: { message } } })).toEqual({
+    state: 'down',
+    found: message,
+  });
+});
+
+test('the last word of a Rook that is gone does not count', async () => {
+  await expect(ask({ health: 'HEALTH_OK' }, 4 * 60_000)).rejects.toThrow('rook-silent');
+  await expect(ask({})).rejects.toThrow('rook-silent');
+});

@@ -1,0 +1,57 @@
+#!/bin/bash
+# Functions of bash that ask for Ceph, by kubectl. An OSD is the daemon of one disk.
+: "${wanted?HOST=COUNT of disks for each host, with blanks between}"
+: "${stopping?health checks that mean that writes wait, with | between}"
+
+rook() { kubectl -n rook-ceph "$@"; }
+ceph() { rook exec deployment/rook-ceph-operator -- ceph --conf /var/lib/rook/rook-ceph/rook-ceph.config --connect-timeout 20 "$@" < /dev/null; }
+# Why a pod isn't there; a probe that fails while it starts says nothing.
+trouble() { rook get events --field-selector type=Warning,reason!=Unhealthy -o 'jsonpath={.items[-1:].message}' | tr '\n' ' '; }
+
+ceph_runs() {
+  local pods each host count app found seen ready of
+  pods=$(rook get pods -o 'jsonpath={range .items[*]}{.metadata.labels.app} {.status.conditions[?(@.type=="Ready")].status} {.spec.nodeName}{"\n"}{end}') || return 1
+  for each in mon=3 mgr=2; do
+    app=${each%=*} count=${each#*=}
+    found=$(grep -c "^rook-ceph-$app True " <<< "$pods") || true
+    [ "$found" -ge "$count" ] || { echo "$found of $count pods of rook-ceph-$app run $(trouble)"; return 1; }
+  done
+  for each in $wanted; do
+    host=${each%=*} count=${each#*=}
+    found=$(grep -cxF "rook-ceph-osd True $host" <<< "$pods") || true
+    [ "$found" -ge "$count" ] || {
+      # Rook goes on without a disk that it refuses, and says why only there
+      seen=$(rook logs "job/rook-ceph-osd-prepare-$host" -c provision --pod-running-timeout=1s 2> /dev/null | grep -E ' [EC] \| |cephosd: skipping device "[^"]*"(:| because)' | tail -n 1) || true
+      echo "$found of $count disks of $host are in use ${seen:-$(trouble)}"
+      return 1
+    }
+  done
+  found=$(grep -c '^rook-ceph-mds True ' <<< "$pods") || true
+  [ "$found" -ge 2 ] || { echo "$found of 2 pods of rook-ceph-mds run $(trouble)"; return 1; }
+  seen=$(rook get cephclusters,cephfilesystems,cephfilesystemsubvolumegroups -o 'jsonpath={range .items[*]}{.kind}|{.metadata.generation}|{.status.observedGeneration}|{.status.phase}|{.status.message}{"\n"}{end}') || return 1
+  # Ready may still be said of what it was before the last change
+  awk -F '|' 'NF > 4 && $4 != "Ready" { print $1 " is " $4 ": " $5; exit 1 } NF > 4 && $2 != $3 { print $1 " is being changed"; exit 1 }' <<< "$seen" || return 1
+  seen=$(rook get daemonset rook-ceph.cephfs.csi.ceph.com-nodeplugin --ignore-not-found -o 'jsonpath={.status.numberReady} {.status.desiredNumberScheduled}') || return 1
+  read -r ready of <<< "$seen"
+  [ "${of:-0}" != 0 ] && [ "$ready" = "$of" ] || { echo "the driver runs on ${ready:-0} of ${of:-0} nodes $(trouble)"; return 1; }
+  seen=$(ceph health detail) || return 1
+  ! grep -E "\] ($stopping):" <<< "$seen"
+}
+
+orphans() { # numbers of the OSDs whose node is gone, or has come with empty disks after they were made: it was replaced
+  local nodes osds
+  nodes=$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.annotations.slipway\.io/ceph-since}{"\n"}{end}') || return 1
+  osds=$(rook get deployments -l app=rook-ceph-osd -o 'jsonpath={range .items[*]}{.metadata.labels.ceph-osd-id} {.spec.template.spec.nodeSelector.kubernetes\.io/hostname} {.metadata.creationTimestamp}{"\n"}{end}') || return 1
+  printf '%s\n' "$nodes" "$osds" | awk 'NF < 3 { since[$1] = $2 } NF == 3 && (!($2 in since) || since[$2] > $3) { print $1 }'
+}
+# Out, not purged: Ceph makes its copies anew elsewhere, and the disk can still be read should the others fail meanwhile.
+give_up_orphans() {
+  local ids id
+  ids=$(orphans)
+  for id in $ids; do
+    ceph osd out "$id"
+    rook delete deployment "rook-ceph-osd-$id" --ignore-not-found
+  done
+  # it may be waiting for one of them, and looks for no new disk meanwhile
+  [ -z "$ids" ] || rook delete pods -l app=rook-ceph-operator
+}

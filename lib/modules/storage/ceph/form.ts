@@ -1,0 +1,10 @@
+import type { Chosen, FormField } from '../../module';
+
+const form: FormField<Chosen<'storage', 'ceph'>>[] = [
+  { as: 'hosts', role: 'ceph' },
+  { as: 'disks', role: 'ceph' },
+  { name: 'copies', as: 'number', min: 1, max: 5 },
+  { name: 'storageClass' },
+  { name: 'mounter', as: 'options', of: ['kernel', 'fuse'] },
+];
+export default form;

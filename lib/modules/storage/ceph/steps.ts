@@ -1,0 +1,150 @@
+import { diskPath } from '@/lib/plan/facts';
+import { hostsWithRole, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { findFile, supply } from '@/lib/runbook/artifacts';
+import { CompileError } from '@/lib/runbook/compile-error';
+import { after } from '@/lib/runbook/milestones';
+import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
+import type { Step } from '@/lib/runbook/runbook';
+import type { ServiceTarget } from '@/lib/runbook/service-target';
+import { sha256 } from '@/lib/runbook/sha256';
+import { file, step, waitFor } from '@/lib/runbook/step';
+import { quote } from '@/lib/text/quote';
+import { scriptFile } from '@/lib/text/script-file';
+import type { Chosen, Steps } from '../../module';
+import { distributionOf } from '../../of-plan';
+import { madeClass, mark, markOf } from '../made-class';
+import { storageNamespace } from '../names';
+import { storageProof, storageProofNamespace } from '../proof';
+import { cephLabel, cephNamespace, stoppingChecks } from './daemons';
+import { diskAt, isLoop } from './disks';
+import { classManifest, clusterManifest, driverManifest, provisioner } from './manifests';
+import { manifests } from './release';
+
+type Ceph = Chosen<'storage', 'ceph'>;
+
+const folder = '/var/lib/slipway/storage';
+const script = (name: string, parameters: Record<string, string>) =>
+  scriptFile(`lib/modules/storage/ceph/${name}.sh`, parameters);
+const apply = 'kubectl apply --server-side --force-conflicts';
+/** bash: an object has the mark of what it was made of. */
+const marked = (object: string, sum: string, otherwise: string) =>
+  `[ "$(mark_of -n ${cephNamespace} get ${object})" = ${sum} ] || { echo '${otherwise}'; return 1; }`;
+
+/** Preflight may be days old: the disks are looked at once more, before Rook hears of them. */
+function disksOf(plan: Plan, { name, disks = [] }: PlanHost): Step {
+  const { kubeletKubeconfig, pki } = distributionOf(plan).paths;
+  const state = script('disks-fit', { chosen: disks.join(' ') });
+  return step({
+    action: 'ceph-disks',
+    host: name,
+    phase: 'storage',
+    needs: after('cluster-ready'),
+    observe: `${state}
+has_own_ceph && disks_fit >/dev/null || exit 1`,
+    act: `${state}
+disks_fit >&2
+if ! has_own_ceph; then
+  # Ceph's daemons of before this moment had the disks of another host of this name
+  kubectl --kubeconfig ${kubeletKubeconfig} annotate --overwrite node ${quote(name)} "slipway.io/ceph-since=$(date -u +%FT%TZ)" >/dev/null
+  install -D -m 0644 ${pki}/ca.crt "$ceph_stamp"
+fi`,
+    verify: `${state}
+has_own_ceph || { echo "$ceph_stamp is not of this cluster" >&2; exit 1; }
+disks_fit >&2
+echo "Ceph may have $chosen"`,
+    estimateSeconds: 1,
+  });
+}
+
+/** Upstream's manifests, with the plan's driver. */
+function rook(target: ServiceTarget, storage: Ceph): Step {
+  const found = manifests.map(({ path }) => findFile(target.bundle, 'Rook', `^${path.replaceAll('.', '\\.')}$`));
+  const uploads = found.map((each) => supply(each, true).upload);
+  const paths = uploads.map(({ path }) => path);
+  const loop = hostsWithRole(target.plan, 'ceph').some(({ name, disks = [] }) =>
+    disks.some((path) => isLoop(diskAt(target.hosts.find((host) => host.name === name)?.facts, path))),
+  );
+  const driver = file(`${folder}/ceph-driver.yaml`, '0644', driverManifest(storage));
+  const sum = sha256([...found.map((each) => each.sha256), driver.content, loop].join());
+  const operator = 'deployment rook-ceph-operator';
+  const functions = `${script('rook', { loop: String(loop) })}
+${markOf}
+as_wanted() {
+  ${marked(operator, sum, 'Rook is not there, or of other manifests')}
+  rook_runs
+}`;
+  return clusterStep(target, {
+    action: 'rook',
+    phase: 'storage',
+    needs: after('cluster-ready', 'network-ready'),
+    uploads,
+    files: [driver],
+    observe: `${functions}
+command -v kubectl >/dev/null || exit 1
+as_wanted >/dev/null 2>&1 || exit 1`,
+    act: `${functions}
+${apply} -f ${paths.slice(0, -1).join(' -f ')} >/dev/null
+kubectl wait --for condition=established --timeout 60s crd drivers.csi.ceph.io operatorconfigs.csi.ceph.io >/dev/null
+as_planned < ${paths.at(-1)} | ${apply} -f - -f ${driver.path}
+kubectl -n ${cephNamespace} annotate --overwrite ${operator} ${mark}=${sum} >/dev/null`,
+    verify: `${functions}
+${waitFor}
+wait_for 600 Rook as_wanted
+echo 'Rook runs'`,
+    deadlineSeconds: { act: 300, verify: 630 },
+    estimateSeconds: 30,
+  });
+}
+
+const steps: Steps<'storage', 'ceph'> = (target, storage) => {
+  const hosts = hostsWithRole(target.plan, 'ceph');
+  // The rules refuse these before; they stand in scripts.
+  if (!/^[a-z0-9][a-z0-9.-]*$/.test(storage.storageClass))
+    throw new CompileError('value-unusable', { path: 'storage.storageClass', found: storage.storageClass });
+  const unusable = hosts.flatMap(({ disks = [] }) => disks).find((path) => !diskPath.test(path));
+  if (unusable !== undefined) throw new CompileError('value-unusable', { path: 'hosts.disks', found: unusable });
+
+  const cluster = file(`${folder}/ceph.yaml`, '0644', clusterManifest(target.plan, storage));
+  const storageClass = file(`${folder}/ceph-class.yaml`, '0644', classManifest(storage));
+  const made = madeClass(storage.storageClass, provisioner, storageClass.path);
+  const before = [...hosts.map((host) => disksOf(target.plan, host)), rook(target, storage)];
+  const sum = sha256(cluster.content);
+  const wanted = hosts.map(({ name, disks = [] }) => `${name}=${disks.length}`).join(' ');
+  const object = `cephcluster ${cephNamespace}`;
+  const state = `${script('ceph', { wanted, stopping: stoppingChecks.join('|') })}
+${made.state}
+as_wanted() {
+  class_is || return 1
+  ${marked(object, sum, 'Ceph is not there, or of another plan')}
+  ceph_runs
+}`;
+  const ceph = clusterStep(target, {
+    action: 'ceph',
+    phase: 'storage',
+    needs: before.map(({ id }) => id),
+    files: [cluster, storageClass],
+    observe: `${state}
+command -v kubectl >/dev/null || exit 1
+as_wanted >/dev/null 2>&1 && [ -z "$(orphans)" ] || exit 1`,
+    act: `${state}
+${made.refuse}
+kubectl label --overwrite nodes ${hosts.map(({ name }) => quote(name)).join(' ')} ${cephLabel}=true >/dev/null
+give_up_orphans
+${apply} -f ${cluster.path}
+rook annotate --overwrite ${object} ${mark}=${sum} >/dev/null
+${made.make}`,
+    verify: `${state}
+${waitFor}
+# it takes minutes, and each look takes processor time from it
+slowly() { as_wanted || { sleep 4; return 1; }; }
+wait_for 1500 Ceph slowly
+echo "Ceph runs on its disks: $(ceph health)"`,
+    deadlineSeconds: { observe: 90, act: 300, verify: 1560 },
+    estimateSeconds: 240,
+  });
+  return {
+    steps: [...before, ceph, storageProof(target, storage.storageClass, [ceph.id])],
+    namespaces: [cephNamespace, storageNamespace, storageProofNamespace],
+  };
+};
+export default steps;
