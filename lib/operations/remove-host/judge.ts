@@ -212,7 +212,7 @@ export function notesOf(plan: Plan, host: PlanHost, gone: boolean, look: Look, a
 export function stepsSaid(plan: Plan, host: PlanHost, gone: boolean): Said[] {
   const line = (text: string): Said => ({ text: `does.${text}`, values: { host: host.name } });
   if (etcdHostsOf(plan).includes(host))
-    return ['snapshot', 'servers', 'member', ...(gone ? [] : ['clean']), 'others', 'plan'].map(line);
+    return ['snapshot', 'servers', 'member', ...(gone ? [] : ['cleanEtcd']), 'names', 'plan'].map(line);
   const virtual = vipsOf(plan).length > 0;
   const controlPlane = host.roles.includes('control-plane');
   const served = host.roles.some((role) => role === 'gateway' || role === 'build');
