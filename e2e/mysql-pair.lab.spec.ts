@@ -199,7 +199,7 @@ test('a primary that was only cut off stops when it sees the new one, and keeps 
 
 test('both lose their power, and the pair comes back by itself', async () => {
   await committing('both are off', async () => {
-    await withoutPower(['node1', 'node2'], async () => expect(await lab.apiReady(facts)).toBe(false));
+    await withoutPower(['node1', 'node2'], () => expect.poll(() => lab.apiReady(facts)).toBe(false));
     await whole('node2', 'node1');
   });
 });

@@ -402,7 +402,7 @@ test('all hosts lose their power, and the platform comes back by itself with eve
   test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
   const writer = await startCommitting(facts, stays);
   await writer.goesOn();
-  await withoutPower(facts.hosts.map(labName), async () => expect(await lab.apiReady(facts)).toBe(false));
+  await withoutPower(facts.hosts.map(labName), () => expect.poll(() => lab.apiReady(facts)).toBe(false));
   await nothingLost(writer);
   await wholeGroup(facts);
   await expect(async () => {
