@@ -1,9 +1,16 @@
+import { CompileError } from '@/lib/runbook/compile-error';
 import { quote } from '@/lib/text/quote';
 
 /** On an object, of which text it was made. */
 export const mark = 'slipway.io/manifest-sha256';
 /** bash: `mark_of get KIND NAME` prints it. */
 export const markOf = `mark_of() { kubectl "$@" --ignore-not-found -o 'jsonpath={.metadata.annotations.${mark.replaceAll('.', '\\.')}}'; }`;
+
+/** The rules refuse such a name before; it stands in scripts and YAML. @throws CompileError */
+export function refuseUnusableClass(found: string): void {
+  if (!/^[a-z0-9][a-z0-9.-]*$/.test(found))
+    throw new CompileError('value-unusable', { path: 'storage.storageClass', found });
+}
 
 /**
  * bash for the StorageClass that a step makes from its file `path`. Kubernetes doesn't let a class be changed: one of another text is made anew

@@ -12,7 +12,7 @@ import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Chosen, Steps } from '../../module';
 import { distributionOf } from '../../of-plan';
-import { madeClass, mark, markOf } from '../made-class';
+import { madeClass, mark, markOf, refuseUnusableClass } from '../made-class';
 import { storageNamespace } from '../names';
 import { storageProof, storageProofNamespace } from '../proof';
 import { cephLabel, cephNamespace, stoppingChecks } from './daemons';
@@ -98,9 +98,8 @@ echo 'Rook runs'`,
 
 const steps: Steps<'storage', 'ceph'> = (target, storage) => {
   const hosts = hostsWithRole(target.plan, 'ceph');
-  // The rules refuse these before; they stand in scripts.
-  if (!/^[a-z0-9][a-z0-9.-]*$/.test(storage.storageClass))
-    throw new CompileError('value-unusable', { path: 'storage.storageClass', found: storage.storageClass });
+  refuseUnusableClass(storage.storageClass);
+  // The rules refuse it before; it stands in scripts.
   const unusable = hosts.flatMap(({ disks = [] }) => disks).find((path) => !diskPath.test(path));
   if (unusable !== undefined) throw new CompileError('value-unusable', { path: 'hosts.disks', found: unusable });
 

@@ -1,5 +1,4 @@
 import { findFile, supply } from '@/lib/runbook/artifacts';
-import { CompileError } from '@/lib/runbook/compile-error';
 import { after } from '@/lib/runbook/milestones';
 import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import type { Step } from '@/lib/runbook/runbook';
@@ -8,7 +7,7 @@ import { sha256 } from '@/lib/runbook/sha256';
 import { file, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Chosen, Steps } from '../../module';
-import { madeClass, mark } from '../made-class';
+import { madeClass, mark, refuseUnusableClass } from '../made-class';
 import { storageNamespace } from '../names';
 import { storageProof, storageProofNamespace } from '../proof';
 import { hostSteps } from './host';
@@ -60,9 +59,7 @@ echo 'Longhorn runs on each node that takes pods'`,
 }
 
 const steps: Steps<'storage', 'longhorn'> = (target, storage) => {
-  // The rules refuse it before; it stands in scripts and YAML.
-  if (!/^[a-z0-9][a-z0-9.-]*$/.test(storage.storageClass))
-    throw new CompileError('value-unusable', { path: 'storage.storageClass', found: storage.storageClass });
+  refuseUnusableClass(storage.storageClass);
   const hosts = target.nodes.flatMap((host) => hostSteps(target, host));
   const installed = longhorn(target, storage, [
     ...after('cluster-ready', 'network-ready'),
