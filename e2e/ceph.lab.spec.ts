@@ -16,15 +16,16 @@ import {
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
 import { reviewRemoval, startRemoval } from './operations';
-import { bundledImage, choose } from './rainbond';
+import { choose } from './rainbond';
 import { endsWell, failureOf } from './run-log';
+import { claim, slowly, startReader, storageIs, writerOn } from './volume-writer';
 
 /** The real Rook and Ceph on a loop device of each host, mounted by ceph-fuse. node1 is the only control plane, and node3 is lost. */
 test.describe.configure({ mode: 'serial', timeout: 40 * 60_000 });
 test.skip(!process.env.LAB_CEPH, 'asked for by name: see CONTRIBUTING.md');
 
 const names = ['node1', 'node2', 'node3'];
-const slowly = { timeout: 10 * 60_000, intervals: [3_000] };
+const writer = writerOn('node2');
 let facts: LabFacts;
 let running: RunningConsole;
 let page: Page;
@@ -66,45 +67,6 @@ async function started(): Promise<void> {
   await install(page);
 }
 const installed = () => endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 35 * 60_000);
-
-async function storageIs(said: string | RegExp): Promise<void> {
-  await page.goto(`${plan}/cluster`);
-  await expect(page.locator('[data-capability="storage-io"]')).toContainText(said, slowly);
-}
-
-/** Names of the files that the pod on node2 has saved, in their order. Each is the second at which it was begun. */
-const acknowledged = async () => (await lab.ssh('node2', 'cat /var/acknowledged/list || true')).match(/\d+/g) ?? [];
-async function goesOn(): Promise<void> {
-  const before = (await acknowledged()).length;
-  await expect.poll(async () => (await acknowledged()).length, slowly).toBeGreaterThan(before + 3);
-}
-/** Those that a pod on another node doesn't find. */
-async function lost(): Promise<string[]> {
-  const wanted = await acknowledged();
-  const there = new Set((await lab.kubectl('node1', "exec deployment/reader -- sh -c 'cat /data/*'")).split('\n'));
-  return wanted.filter((name) => !there.has(name));
-}
-
-const user = (name: string, node: string, script: string) => `---
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: ${name}}
-spec:
-  selector: {matchLabels: {app: ${name}}}
-  template:
-    metadata: {labels: {app: ${name}}}
-    spec:
-      nodeName: ${node}
-      terminationGracePeriodSeconds: 1
-      containers:
-      - name: main
-        image: ${bundledImage}
-        command: [sh, -c, '${script}']
-        volumeMounts: [{name: data, mountPath: /data}, {name: list, mountPath: /acknowledged}]
-      volumes:
-      - {name: data, persistentVolumeClaim: {claimName: written}}
-      - {name: list, hostPath: {path: /var/acknowledged, type: DirectoryOrCreate}}
-`;
 
 test('only an empty disk can be chosen, and each has to be confirmed', async () => {
   await lab.ssh('node3', `mkswap -q ${disk}`);
@@ -156,19 +118,11 @@ test('Ceph takes the disks, and what one node writes another one reads', async (
   expect(await ceph('osd stat')).toMatch(/^3 osds: 3 up/);
   // Hosts see the disk of this machine, which may be fuller than monitors like.
   await ceph('config set mon mon_data_avail_warn 5');
-  await lab.apply(
-    'node1',
-    `apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: written}
-spec: {storageClassName: rook-cephfs, accessModes: [ReadWriteMany], resources: {requests: {storage: 200Gi}}}
-${user('writer', 'node2', 'while sleep 1; do now=$(date +%s); echo $now | dd of=/data/$now conv=fsync && echo $now >> /acknowledged/list; done')}
-${user('reader', 'node1', 'sleep 86400')}`,
-  );
-  await lab.kubectl('node1', 'rollout status deployment/reader --timeout=5m');
-  await goesOn();
-  expect(await lost()).toEqual([]);
-  await storageIs('Up');
+  await claim('rook-cephfs', '200Gi');
+  await Promise.all([writer.start(), startReader('node1')]);
+  await writer.goesOn();
+  expect(await writer.lostFor('node1')).toEqual([]);
+  await storageIs(page, plan, 'Up');
 });
 
 test('a second install changes nothing', async () => {
@@ -178,16 +132,15 @@ test('a second install changes nothing', async () => {
 });
 
 test('a host is lost with its disk: writes go on, none is lost, and the page has Ceph’s words', async () => {
-  const before = (await acknowledged()).length;
+  const before = (await writer.acknowledged()).length;
   await lab.run('down', 'node3');
-  await goesOn();
-  await storageIs(/Ceph: .*osds down/);
+  await writer.goesOn();
+  await storageIs(page, plan, /Ceph: .*osds down/);
   await picturesOf(page, 'lab-ceph-degraded', () => expect(page.getByText(/osds down/).first()).toBeVisible(slowly));
-  await goesOn();
-  const times = (await acknowledged()).slice(before - 1).map(Number);
-  const pause = Math.max(...times.map((time, at) => time - (times[at - 1] ?? time)));
+  await writer.goesOn();
+  const pause = await writer.longestPause(before);
   console.log(`lost host: ${pause} s without writes; the plan says ${takeover.from} to ${takeover.to}`);
-  expect(await lost()).toEqual([]);
+  expect(await writer.lostFor('node1')).toEqual([]);
 });
 
 test('its replacement gets a disk, and Ceph has three copies again', async () => {
@@ -205,17 +158,17 @@ test('its replacement gets a disk, and Ceph has three copies again', async () =>
   await installed();
   await expect.poll(() => ceph('pg stat'), slowly).toMatch(/^(\d+) pgs: \1 active\+clean;/);
   expect(await ceph('osd stat')).toMatch(/: 3 up .* 3 in/);
-  await storageIs('Up');
-  await goesOn();
-  expect(await lost()).toEqual([]);
+  await storageIs(page, plan, 'Up');
+  await writer.goesOn();
+  expect(await writer.lostFor('node1')).toEqual([]);
 });
 
 test('all three lose their power, and the volume comes back by itself', async () => {
   await lab.run('kill', ...names);
   await lab.run('start', ...names);
-  await goesOn();
-  await expect.poll(() => lost().catch(String), slowly).toEqual([]);
-  await storageIs('Up');
+  await writer.goesOn();
+  await expect.poll(() => writer.lostFor('node1').catch(String), slowly).toEqual([]);
+  await storageIs(page, plan, 'Up');
 });
 
 test('a host leaves while it runs, once the risk is accepted; volumes go on', async () => {
@@ -224,6 +177,6 @@ test('a host leaves while it runs, once the risk is accepted; volumes go on', as
   await page.getByRole('checkbox', { name: 'I accept the risks that are listed here' }).check();
   await startRemoval(page, 'lab', 'node3');
   await endsWell(page, page.getByText('node3 has left the cluster'));
-  await goesOn();
-  expect(await lost()).toEqual([]);
+  await writer.goesOn();
+  expect(await writer.lostFor('node1')).toEqual([]);
 });

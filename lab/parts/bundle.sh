@@ -90,9 +90,9 @@ make_provisioner() {
   echo "$out"
 }
 
-# make_bundle [real|standin] [mysql|nfs|ceph]: prints the path
+# make_bundle [real|standin] [mysql|nfs|ceph|longhorn]: prints the path
 make_bundle() {
-  local base source packages nodes rainbond mysql='' real='' nfs='' provisioner='' ceph='' to=$dir/bundle state=$dir/bundle.state
+  local base source packages nodes rainbond mysql='' real='' more='' provisioner='' storage='' to=$dir/bundle state=$dir/bundle.state
   case $1 in
     '') real=$(real_source) ;;
     standin) ;;
@@ -103,19 +103,23 @@ make_bundle() {
   esac
   base=$(make_base)
   source=$(bundle_source)
-  [ "${2:-}" != nfs ] || { nfs='nfs-kernel-server rsync'; provisioner=$(make_provisioner); }
-  if [ "${2:-}" = ceph ]; then
-    ceph=${LAB_CEPH:-}
-    [[ -d $ceph/rook && -d $ceph/images ]] || die 'LAB_CEPH has to name a folder with rook/rook-*.yaml and images/ceph-*.tar.zst'
-  fi
+  case ${2:-} in
+    nfs) more='nfs-kernel-server rsync' provisioner=$(make_provisioner) ;;
+    ceph)
+      storage=${LAB_CEPH:-}
+      [[ -d $storage/rook && -d $storage/images ]] || die 'LAB_CEPH has to name a folder with rook/rook-*.yaml and images/ceph-*.tar.zst' ;;
+    longhorn)
+      more='open-iscsi nfs-common' storage=${LAB_LONGHORN:-}
+      [[ -d $storage/longhorn && -d $storage/images ]] || die 'LAB_LONGHORN has to name a folder that lab/build-longhorn has made' ;;
+  esac
   # shellcheck disable=SC2086
-  packages=$(packages_folder "$base" packages $product_packages $nfs)
+  packages=$(packages_folder "$base" packages $product_packages $more)
   exec 7> "$dir/bundle.lock"
   flock 7
   rainbond=$(make_rainbond "$source")
   [ -z "$real" ] || rainbond=$(compose_rainbond "$real" "$base" "$rainbond")
   mkdir -p "$to/packages/debian-12" "$to/charts" "$to/images"
-  mirror_files "$source" "$to" '! -name sha256sums.txt ! -path */packages/* ! -path */charts/* ! -name rainbond-* ! -name mysql-* ! -name nfs-* ! -name rook-* ! -name ceph-* ! -name node-*.tar.zst'
+  mirror_files "$source" "$to" '! -name sha256sums.txt ! -path */packages/* ! -path */charts/* ! -name rainbond-* ! -name mysql-* ! -name nfs-* ! -name rook-* ! -name ceph-* ! -name longhorn-* ! -name node-*.tar.zst'
   nodes=$(with_own_pause "$source")
   mirror_files "$nodes" "$to" '-name node-*.tar.zst'
   mirror_files "$packages" "$to/packages/debian-12" '-name *.deb'
@@ -124,7 +128,7 @@ make_bundle() {
   mysql=${mysql:+$mysql/images}
   mirror_files "${mysql:-$to/packages}" "$to/images" '-name mysql-*'
   mirror_files "${provisioner:-$to/packages}" "$to/images" '-name nfs-*.tar.zst'
-  mirror_files "${ceph:-$to/packages}" "$to" '( -name rook-*.yaml -o -name ceph-*.tar.zst )'
+  mirror_files "${storage:-$to/packages}" "$to" '( -path ./rook/* -o -path ./longhorn/* -o -name ceph-*.tar.zst -o -name longhorn-*.tar.zst )'
   if [ -n "$rainbond" ]; then
     mirror_files "$rainbond/charts" "$to/charts" '-name *.tgz'
     mirror_files "$rainbond/images" "$to/images" '-name rainbond-*'

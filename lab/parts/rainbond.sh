@@ -26,24 +26,6 @@ rainbond_images() {
   esac
 }
 
-# add_image LAYER STAGE CONFIG < names: an image of one layer under all these names, for the docker-archive that STAGE becomes
-add_image() {
-  local layer=$1 stage=$2 h tags
-  tags=$(jq -Rnc '[inputs]')
-  h=$(sha256sum "$layer" | cut -c1-64)
-  cp "$layer" "$stage/$h.tar"
-  jq -nc --arg layer "sha256:$h" --argjson config "$3" '{architecture: "amd64", os: "linux", created: "2026-01-01T00:00:00Z",
-    $config, rootfs: {type: "layers", diff_ids: [$layer]}}' > "$stage/c.json"
-  jq -nc --arg config "$(sha256sum "$stage/c.json" | cut -c1-64).json" --arg layer "$h.tar" --argjson tags "$tags" '{Config: $config, RepoTags: $tags, Layers: [$layer]}' >> "$stage/list"
-  mv "$stage/c.json" "$stage/$(sha256sum "$stage/c.json" | cut -c1-64).json"
-}
-pack_images() { # STAGE OUTPUT
-  jq -sc . "$1/list" > "$1/manifest.json"
-  rm "$1/list"
-  pack "$1" | zstd -q -f -T0 -6 --long=27 -o "$2"
-  rm -rf "$1"
-}
-pack() { tar --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner -C "$1" -cf - .; }   # the same bytes each time
 standin_config='{"Entrypoint": ["/standin"], "Env": ["PATH=/"], "Labels": {"slipway.lab": "test double of Rainbond"}}'
 
 # the bundle's etcd image under the name of 5.17's: its etcdctl is the real client of the stand-in
@@ -59,7 +41,7 @@ make_rainbond() {
   local source=$1 go etcd id out t v stage chart
   go=$(go_command)
   etcd=$(find "$source/images" -maxdepth 1 -name 'etcd-*.tar.zst' 2> /dev/null | sort | head -1)
-  id=$( { echo 1 "${etcd##*/}"; cat "$here/parts/rainbond.sh"; cd "$here/rainbond"; find standin charts crds -type f | sort | xargs sha256sum; } | sha256sum | cut -c1-12)
+  id=$( { echo 1 "${etcd##*/}"; cat "$here"/parts/{images,rainbond}.sh; cd "$here/rainbond"; find standin charts crds -type f | sort | xargs sha256sum; } | sha256sum | cut -c1-12)
   out=$cache/rainbond-$id
   if [ ! -d "$out" ]; then
     [ -n "$go" ] || { echo 'lab: no go (1.21 or newer): the bundle is without the stand-in for Rainbond' >&2; return; }

@@ -1,0 +1,117 @@
+import { expect, type Page, test } from '@playwright/test';
+import { takeover } from '@/lib/modules/storage/longhorn/availability';
+import { type RunningConsole, startConsole } from './console';
+import { createOwner, field, install, openStep, planAddress, planForLab, review, saved, setRoles } from './journey';
+import { type LabFacts, lab } from './lab';
+import { picturesOf } from './looks';
+import { choose } from './rainbond';
+import { endsWell } from './run-log';
+import { claim, slowly, startReader, storageIs, writerOn } from './volume-writer';
+
+/** The real Longhorn with the kernel's iSCSI and NFS clients, in two virtual machines that are workers. */
+test.describe.configure({ mode: 'serial', timeout: 60 * 60_000 });
+test.skip(!process.env.LAB_LONGHORN, 'asked for by name: see CONTRIBUTING.md');
+
+const workers = ['node2', 'node3'];
+let facts: LabFacts;
+let running: RunningConsole;
+let page: Page;
+let plan = '';
+/** The worker that serves the volume at first, and the one that writes. */
+let server = '';
+let other = '';
+
+test.beforeAll(async ({ browser }) => {
+  test.setTimeout(15 * 60_000);
+  await lab.run('bundle', 'standin', 'longhorn');
+  await lab.run('down');
+  await Promise.all([lab.run('up', 'node1'), lab.run('vm', ...workers)]);
+  facts = await lab.facts(3);
+  running = await startConsole();
+  page = await browser.newPage();
+  await createOwner(page, running.ownerLink);
+});
+test.afterAll(async () => {
+  if (process.env.SLIPWAY_E2E_KEEP) return;
+  await running?.stop(page);
+  await lab.run('down');
+});
+
+async function started(): Promise<void> {
+  await page.goto(plan);
+  await review(page);
+  await install(page);
+}
+
+async function ofVolume(claimName: string, kind: string, path: string): Promise<string> {
+  const name = await lab.kubectl('node1', `get pvc ${claimName} -o 'jsonpath={.spec.volumeName}'`);
+  return name && lab.kubectl('node1', `-n longhorn-system get ${kind}.longhorn.io ${name} -o 'jsonpath={${path}}'`);
+}
+const healthy = () => expect.poll(() => ofVolume('written', 'volumes', '.status.robustness'), slowly).toBe('healthy');
+const nothingLost = () => expect.poll(() => writerOn(other).lostFor(server).catch(String), slowly).toEqual([]);
+
+test('Longhorn comes with the install, which proves it on both workers', async () => {
+  await planForLab(page, facts);
+  plan = planAddress(page);
+  await openStep(page, 'Hosts');
+  await setRoles(page, { node1: ['control plane', 'etcd'], node2: ['worker'], node3: ['worker'] });
+  await openStep(page, 'Storage');
+  await choose(page, /^Storage$/, /^Longhorn/);
+  await field(page, 'storage.replicas').fill('2');
+  await saved(page);
+  await started();
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 55 * 60_000);
+  await storageIs(page, plan, 'Up');
+});
+
+test('a claim that is larger than the disks is taken, as Rainbond’s are', async () => {
+  await claim('longhorn', '200Gi', 'large');
+  const scheduled = () => ofVolume('large', 'volumes', '.status.conditions[?(@.type=="Scheduled")].status');
+  await expect.poll(scheduled, slowly).toBe('True');
+  await lab.kubectl('node1', 'delete pvc large');
+});
+
+test('one volume is mounted on both, and has a copy on each', async () => {
+  await claim('longhorn', '100Mi');
+  await Promise.all(workers.map(startReader));
+  server = await ofVolume('written', 'volumes', '.status.currentNodeID');
+  other = workers.find((name) => name !== server) ?? '';
+  await writerOn(other).start();
+  await writerOn(other).goesOn();
+  await nothingLost();
+  await healthy();
+  for (const name of workers)
+    expect(await lab.ssh(name, 'ls /var/lib/longhorn/replicas/*/')).toContain('volume-head-000.img');
+});
+
+test('a second install changes nothing', async () => {
+  await started();
+  await endsWell(page, page.getByText('Succeeded'));
+  await expect(page.getByText('Nothing had to be changed')).toBeVisible();
+});
+
+test('the host that serves the volume loses its power: writes go on, and the page says what is missing', async () => {
+  const writer = writerOn(other);
+  const before = (await writer.acknowledged()).length;
+  await lab.run('kill', server);
+  await writer.goesOn();
+  console.log(`lost host: ${await writer.longestPause(before)} s without writes; the plan says ${takeover.to}`);
+  expect(await ofVolume('written', 'volumes', '.status.currentNodeID')).toBe(other);
+  await storageIs(page, plan, 'Degraded');
+  await picturesOf(page, 'lab-longhorn-degraded', () => expect(page.locator('main h1')).toBeVisible());
+});
+
+test('switched on again it gets what it missed, and reads all that was saved', async () => {
+  await lab.run('start', server);
+  await nothingLost();
+  await healthy();
+  await storageIs(page, plan, 'Up');
+});
+
+test('all hosts lose their power, and the volume comes back by itself', async () => {
+  await lab.run('kill', 'node1', ...workers);
+  await lab.run('start', 'node1', ...workers);
+  await writerOn(other).goesOn();
+  await nothingLost();
+  await healthy();
+});

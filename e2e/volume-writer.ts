@@ -1,0 +1,81 @@
+import { expect, type Page } from '@playwright/test';
+import { lab } from './lab';
+import { bundledImage } from './rainbond';
+
+/** What tests of storage share: the claim `written`, a pod that keeps saving files in it, and what the cluster's page says. */
+
+export const slowly = { timeout: 10 * 60_000, intervals: [3_000] };
+
+export const claim = (storageClass: string, size: string, name = 'written') =>
+  lab.apply(
+    'node1',
+    `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: ${name}}
+spec: {storageClassName: ${storageClass}, accessModes: [ReadWriteMany], resources: {requests: {storage: ${size}}}}`,
+  );
+
+async function mount(name: string, node: string, script: string): Promise<void> {
+  await lab.apply(
+    'node1',
+    `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      nodeName: ${node}
+      terminationGracePeriodSeconds: 1
+      containers:
+      - name: main
+        image: ${bundledImage}
+        command: [sh, -c, '${script}']
+        volumeMounts: [{name: data, mountPath: /data}, {name: list, mountPath: /acknowledged}]
+      volumes:
+      - {name: data, persistentVolumeClaim: {claimName: written}}
+      - {name: list, hostPath: {path: /var/acknowledged, type: DirectoryOrCreate}}`,
+  );
+  await lab.kubectl('node1', `rollout status deployment/${name} --timeout=10m`);
+}
+
+export const startReader = (node: string) => mount(`reader-${node}`, node, 'sleep 86400');
+
+export function writerOn(node: string) {
+  /** Names of the files that were saved, in their order. Each is the second at which it was begun. */
+  const acknowledged = async (): Promise<string[]> =>
+    (await lab.ssh(node, 'cat /var/acknowledged/list || true')).match(/\d+/g) ?? [];
+  /** @param read gives the contents of all files, from somewhere else */
+  async function lost(read: () => Promise<string>): Promise<number[]> {
+    const wanted = await acknowledged();
+    const there = new Set((await read()).split('\n'));
+    return wanted.filter((name) => !there.has(name)).map(Number);
+  }
+  return {
+    acknowledged,
+    lost,
+    lostFor: (reader: string) =>
+      lost(() => lab.kubectl('node1', `exec deployment/reader-${reader} -- sh -c 'cat /data/[0-9]*'`)),
+    start: () =>
+      mount(
+        'writer',
+        node,
+        'while sleep 2; do now=$(date +%s); echo $now | dd of=/data/$now conv=fsync && echo $now >> /acknowledged/list; done',
+      ),
+    async goesOn(): Promise<void> {
+      const before = (await acknowledged()).length;
+      await expect.poll(async () => (await acknowledged()).length, slowly).toBeGreaterThan(before + 2);
+    },
+    /** In seconds, since so many files were saved. */
+    async longestPause(since: number): Promise<number> {
+      const times = (await acknowledged()).slice(since - 1).map(Number);
+      return Math.max(...times.map((time, index) => time - (times[index - 1] ?? time)));
+    },
+  };
+}
+
+export async function storageIs(page: Page, plan: string, said: string | RegExp): Promise<void> {
+  await page.goto(`${plan}/cluster`);
+  await expect(page.locator('[data-capability="storage-io"]')).toContainText(said, slowly);
+}
