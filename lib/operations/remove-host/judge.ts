@@ -8,6 +8,7 @@ import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Said } from '../prepared';
 import { entryOf } from './compile';
 import type { Look } from './look';
+import { isStuck } from './look';
 
 /** Why a host can't be removed. Texts: `operations.remove-host.refused.<code>`. */
 export const refusalCodes = [
@@ -122,7 +123,7 @@ const spare = (members: number): number => members - majorityOf(members);
 /** What is lost or gets worse: each has to be accepted. */
 export function risksOf(plan: Plan, host: PlanHost, gone: boolean, look: Look): Said[] {
   const { alone, held, volumes, room } = look;
-  const stuck = held.filter(({ why }) => why !== 'now');
+  const stuck = held.filter(isStuck);
   const risk = (text: string, values: Said['values'] = {}, below: Said[] = []): Said => ({
     text: `risk.${text}`,
     values: { host: host.name, ...values },
@@ -177,13 +178,16 @@ const worthBytes = 2 ** 20;
 
 /** What is good to know, and needs no acceptance. */
 export function notesOf(plan: Plan, host: PlanHost, gone: boolean, look: Look, away: string[]): Said[] {
-  const waiting = gone ? [] : look.held.filter(({ why }) => why === 'now');
+  const waiting = gone ? [] : look.held.filter((each) => !isStuck(each));
   const local = look.local.filter(({ bytes }) => bytes === null || bytes >= worthBytes);
   const unseen = plan.hosts.flatMap((each) => (each !== host && !isReachedBySsh(plan, each) ? [each.name] : []));
   const balanced = [plan.entry.api, plan.entry.application].filter(isOutside);
   return [
     ...waiting.map(
-      ({ pod, budget, healthy, needed }): Said => ({ text: 'held.now', values: { pod, budget, healthy, needed } }),
+      ({ pod, budget, why, healthy, needed }): Said => ({
+        text: `held.${why}`,
+        values: { pod, budget, healthy, needed },
+      }),
     ),
     ...(local.length > 0
       ? [

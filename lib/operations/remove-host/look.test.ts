@@ -3,7 +3,7 @@ import { fakeNode, paths } from '@/lib/cluster/testing';
 import { ApiClient } from '@/lib/kubernetes/api-client';
 import { FakeApi } from '@/lib/kubernetes/fake-api';
 import { samplePlan } from '@/lib/plan/samples';
-import { lookAt } from './look';
+import { isStuck, lookAt } from './look';
 
 let api: FakeApi;
 let client: ApiClient;
@@ -102,6 +102,18 @@ it('tells budgets that never let go from those that will', async () => {
     ['web/strict', 'strict', 'never'],
     ['web/twice', 'one, two', 'several'],
   ]);
+});
+
+it('waits for the operator of a pod, which takes its budget away by itself', async () => {
+  const made = pod('engines', { labels: { app: 'engines' } });
+  const ownerReferences = [{ apiVersion: 'longhorn.io/v1beta2', kind: 'InstanceManager', controller: true }];
+  fill([{ ...made, metadata: { ...made.metadata, ownerReferences } }], {
+    budgets: [
+      budget('engines', 'engines', { disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1 }),
+    ],
+  });
+  const { held } = await lookAt(client, first);
+  expect(held.map((each) => [each.why, isStuck(each)])).toEqual([['operator', false]]);
 });
 
 it('finds volumes that can be used on this host alone, and local files with their size', async () => {

@@ -13,8 +13,20 @@ import { problemOf } from '../problem-of';
 import { chosenControlPlane, connectTo, reach } from '../reached-host';
 import { type Foreign, readForeign } from './foreign';
 
-/** Why a budget holds a pod: `now`: until other pods are healthy again; `never`: it allows no disruption at all; `several`: a pod with two budgets can't be evicted. */
-type Held = { pod: string; budget: string; why: 'now' | 'never' | 'several'; healthy: number; needed: number };
+/**
+ * Why a budget holds a pod: `now`: until other pods are healthy again; `operator`: until the operator that made the pod takes the budget away, as
+ * Longhorn does once volumes can do without the host; `never`: it allows no disruption at all; `several`: a pod with two budgets can't be evicted.
+ */
+type Held = {
+  pod: string;
+  budget: string;
+  why: 'now' | 'operator' | 'never' | 'several';
+  healthy: number;
+  needed: number;
+};
+
+/** To wait would not help: it is deleted, once that is accepted. */
+export const isStuck = ({ why }: Held): boolean => why === 'never' || why === 'several';
 
 type PinnedVolume = {
   name: string;
@@ -147,6 +159,9 @@ function heldBy(pod: V1Pod, budgets: V1PodDisruptionBudget[]): Held[] {
   const budget = own.map(({ metadata }) => metadata?.name).join(', ');
   if (own.length > 1) return [{ ...said, budget, why: 'several' }];
   if (disruptionsAllowed > 0) return [];
+  // Only the groups of custom resources have a dot.
+  if (pod.metadata?.ownerReferences?.some(({ controller, apiVersion }) => controller && /\..*\//.test(apiVersion)))
+    return [{ ...said, budget, why: 'operator' }];
   return [{ ...said, budget, why: expectedPods > 0 && desiredHealthy >= expectedPods ? 'never' : 'now' }];
 }
 

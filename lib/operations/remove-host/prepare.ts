@@ -12,7 +12,7 @@ import type { Prepared, Section } from '../prepared';
 import { compileRemoval } from './compile';
 import { refusedByForeign } from './foreign';
 import { leavesAddressAlone, notesOf, type Refusal, refusedByPlan, refusedNow, risksOf, stepsSaid } from './judge';
-import { type Look, readBefore } from './look';
+import { isStuck, type Look, readBefore } from './look';
 import type { removeHost } from './operation';
 
 type Form = z.output<typeof removeHost.form>;
@@ -61,7 +61,7 @@ export async function prepareRemoval(planId: string, form: Form): Promise<Prepar
         ...(foreign && { foreign }),
         ...(voter && { voter }),
       },
-      forced: gone ? [] : look.held.filter(({ why }) => why !== 'now').map(({ pod }) => pod),
+      forced: gone ? [] : look.held.filter(isStuck).map(({ pod }) => pod),
       volumes: look.volumes.map(({ name, claim }) => (claim ? `${name} of ${claim}` : name)),
     });
     const risks = risksOf(plan, host, gone, look);

@@ -12,6 +12,7 @@ import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { apiPause } from '../api-pause';
 import type { Said, Section } from '../prepared';
+import { isStuck } from '../remove-host/look';
 import { isNewMinor } from './compile';
 import type { DeprecatedApi } from './deprecated-apis';
 import type { UpgradeLook } from './look';
@@ -90,7 +91,7 @@ export function risksOf({ plan, version, look }: Pick<Upgrading, 'plan' | 'versi
   const gone = goneWith(version, look);
   const leaving = newMinor ? Object.values(drains) : [];
   const alone = leaving.flatMap((drain) => drain.alone);
-  const stuck = leaving.flatMap(({ held }) => held).filter(({ why }) => why !== 'now');
+  const stuck = leaving.flatMap(({ held }) => held).filter(isStuck);
   const planes = hostsWithRole(plan, 'control-plane').length;
   return [
     ...(gone.length > 0
@@ -139,7 +140,7 @@ function notesOf({ plan, version, look, index }: Upgrading): Said[] {
   const { running, drains, containerd, helm, since, strangers } = look;
   const newMinor = isNewMinor(running.kubelet, version);
   const leaving = newMinor ? Object.values(drains) : [];
-  const waiting = leaving.flatMap(({ held }) => held).filter(({ why }) => why === 'now');
+  const waiting = leaving.flatMap(({ held }) => held).filter((each) => !isStuck(each));
   const pinned = leaving.flatMap(({ volumes }) => volumes).filter(({ claim }) => claim !== '');
   const local = leaving.flatMap((drain) => drain.local);
   const existing = onExistingCluster(plan);
@@ -149,7 +150,10 @@ function notesOf({ plan, version, look, index }: Upgrading): Said[] {
   return [
     ...apiPause(plan),
     ...waiting.map(
-      ({ pod, budget, healthy, needed }): Said => ({ text: 'held.now', values: { pod, budget, healthy, needed } }),
+      ({ pod, budget, why, healthy, needed }): Said => ({
+        text: `held.${why}`,
+        values: { pod, budget, healthy, needed },
+      }),
     ),
     ...(pinned.length > 0
       ? [

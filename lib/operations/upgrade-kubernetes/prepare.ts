@@ -13,6 +13,7 @@ import { factsOf } from '@/lib/store/facts';
 import { getPlan } from '@/lib/store/plans';
 import { withSettings } from '../kubeadm-settings';
 import { type Prepared, refusal } from '../prepared';
+import { isStuck } from '../remove-host/look';
 import { compileUpgrade, isNewMinor, ownEtcdTag } from './compile';
 import { bringsRuntime, type Refusal, risksOf, uninstalledChanges, upgradeSections } from './judge';
 import { readCluster, type UpgradeLook } from './look';
@@ -104,7 +105,7 @@ type Known = {
 function upgradeOf({ plan, facts, index, look, etcd }: Known) {
   const newMinor = isNewMinor(look.running.kubelet, plan.kubernetes.version);
   const accepted = Object.entries(look.drains).map(([host, { alone, held }]) => {
-    const forced = held.filter(({ why }) => why !== 'now').map(({ pod }) => pod);
+    const forced = held.filter(isStuck).map(({ pod }) => pod);
     return [host, { alone, forced }] as const;
   });
   return {
