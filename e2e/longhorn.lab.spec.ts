@@ -1,9 +1,11 @@
+import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
 import { takeover } from '@/lib/modules/storage/longhorn/availability';
 import { type RunningConsole, startConsole } from './console';
 import { createOwner, field, install, openStep, planAddress, planForLab, review, saved, setRoles } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
+import { reviewRemoval, startRemoval } from './operations';
 import { choose } from './rainbond';
 import { endsWell } from './run-log';
 import { claim, slowly, startReader, storageIs, writerOn } from './volume-writer';
@@ -60,6 +62,8 @@ test('Longhorn comes with the install, which proves it on both workers', async (
   await field(page, 'storage.replicas').fill('2');
   await saved(page);
   await started();
+  const patience = await readFile('lab/overrides/longhorn.yaml', 'utf8');
+  await expect(() => lab.apply('node1', patience)).toPass(slowly);
   await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'), 55 * 60_000);
   await storageIs(page, plan, 'Up');
 });
@@ -98,7 +102,6 @@ test('the host that serves the volume loses its power: writes go on, and the pag
   console.log(`lost host: ${await writer.longestPause(before)} s without writes; the plan says ${takeover.to}`);
   expect(await ofVolume('written', 'volumes', '.status.currentNodeID')).toBe(other);
   await storageIs(page, plan, 'Degraded');
-  await picturesOf(page, 'lab-longhorn-degraded', () => expect(page.locator('main h1')).toBeVisible());
 });
 
 test('switched on again it gets what it missed, and reads all that was saved', async () => {
@@ -108,10 +111,38 @@ test('switched on again it gets what it missed, and reads all that was saved', a
   await storageIs(page, plan, 'Up');
 });
 
+test('with an empty disk it gets no copy, which the page says, until an install takes that disk', async () => {
+  await lab.ssh(server, 'rm -rf /var/lib/longhorn/{longhorn-disk.cfg,replicas}; sync');
+  await lab.run('kill', server);
+  await lab.run('start', server);
+  await storageIs(page, plan, 'A copy is missing: default/written');
+  await picturesOf(page, 'lab-longhorn-copy-missing', () =>
+    expect(page.getByText(/default\/written/)).toBeVisible(slowly),
+  );
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await started();
+  await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'));
+  await healthy();
+  expect(await lab.ssh(server, 'ls /var/lib/longhorn/replicas/*/')).toContain('volume-head-');
+  await nothingLost();
+});
+
 test('all hosts lose their power, and the volume comes back by itself', async () => {
   await lab.run('kill', 'node1', ...workers);
   await lab.run('start', 'node1', ...workers);
   await writerOn(other).goesOn();
   await nothingLost();
   await healthy();
+});
+
+test('a host leaves when Longhorn lets it, and the volume goes on', async () => {
+  await lab.kubectl('node1', `delete deployment reader-${server}`);
+  await reviewRemoval(page, plan, server);
+  await expect(page.getByText(/instance-manager-.* goes when its operator allows it/)).toBeVisible();
+  await page.getByRole('checkbox', { name: 'I accept the risks that are listed here' }).check();
+  await startRemoval(page, 'lab', server);
+  await endsWell(page, page.getByText(`${server} has left the cluster`));
+  await writerOn(other).goesOn();
+  expect(await writerOn(other).lostFor(other)).toEqual([]);
+  await storageIs(page, plan, 'A copy is missing: default/written');
 });

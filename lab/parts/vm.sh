@@ -62,6 +62,7 @@ make_vm_disk() { # NODE VM-BASE
   mv "$h/disk.new" "$h/disk"
 }
 
+# At random addresses each program would be translated anew at each start, and two processors would mostly wait for each other.
 boot_vm() {
   local n=$1 h=$dir/hosts/$1 vm d
   vm=$(cat "$h/vm")
@@ -70,9 +71,9 @@ boot_vm() {
   ip link set "$(cable "$n")" master "$br" up
   (
     for d in /proc/"$BASHPID"/fd/*; do [ "${d##*/}" -le 2 ] || eval "exec ${d##*/}>&-"; done
-    exec setsid qemu-system-x86_64 -name "$(machine "$n")" -machine q35 -accel tcg,tb-size=1024 -cpu Westmere -smp 2 -m 8448 -nodefaults -display none -serial stdio \
+    exec setsid qemu-system-x86_64 -name "$(machine "$n")" -machine q35 -accel tcg,tb-size=1024 -cpu Westmere -smp 1 -m 8448 -nodefaults -display none -serial stdio \
       -kernel "$vm/kernel" -initrd "$vm/initrd" -uuid "$(sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/' "$h/root/etc/machine-id")" \
-      -append "console=ttyS0 quiet mitigations=off nokaslr init_on_alloc=0 systemd.getty_auto=no lab_address=$(address "$n") lab_gateway=$net.1" \
+      -append "console=ttyS0 quiet mitigations=off nokaslr norandmaps init_on_alloc=0 systemd.getty_auto=no lab_address=$(address "$n") lab_gateway=$net.1" \
       -drive "file=$h/disk,format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
       -netdev "tap,id=net,ifname=$(cable "$n"),script=no,downscript=no" -device "virtio-net-pci,netdev=net,mac=52:54:00:00:00:$(printf %02x "${n#node}")" \
       < /dev/null > "$h/console.log" 2>&1
