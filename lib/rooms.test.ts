@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { choices, sections } from './modules/choices';
 
 /** What files of a room may import besides their own room; docs/architecture.md says what each room is for. A name with a slash is a single file. The first pattern that fits counts. */
 const mayImport: [files: RegExp, rooms: string[]][] = [
@@ -88,10 +89,11 @@ test('imports are found however they are written', () => {
   expect(importedBy('lib/runs/x.ts', text)).toEqual(['lib/plan/a', 'lib/store/b', 'lib/runs/c', 'app/d']);
 });
 
+// A test may hold its room against any other, and against the lab.
+const exclude = ['**/generated/**', '**/*.test.*', '**/testing*', '**/lab-target.ts'];
+const files = globSync('{app,components,server,cli,lib}/**/*.{ts,tsx}', { exclude });
+
 test('imports go one way between rooms', () => {
-  // A test may hold its room against any other, and against the lab.
-  const exclude = ['**/generated/**', '**/*.test.*', '**/testing*', '**/lab-target.ts'];
-  const files = globSync('{app,components,server,cli,lib}/**/*.{ts,tsx}', { exclude });
   const wrong = files.flatMap((file) => {
     const rooms = mayImport.find(([pattern]) => pattern.test(file))?.[1];
     if (!rooms) return [];
@@ -105,4 +107,13 @@ test('imports go one way between rooms', () => {
       .map((target) => `${file} imports ${target}; it may import ${rooms.join(', ') || 'nothing of ours'}`);
   });
   expect(wrong).toEqual([]);
+});
+
+test('rooms ask a service’s traits, not its name', () => {
+  const general = ['none', 'built-in', 'external', 'kubernetes', 'storage-class'];
+  const names = sections.flatMap((section) => [...choices[section]]).filter((kind) => !general.includes(kind));
+  const asked = new RegExp(`(kind [!=]==|case) '(${names.join('|')})'`);
+  // These translate other programs' files, propose one choice, or are done to one service.
+  const mayAsk = /^lib\/(modules|plan\/(import|export|availability\/remedies)|operations\/[a-z-]+-(mysql|nfs))\//;
+  expect(files.filter((file) => !mayAsk.test(file) && asked.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

@@ -1,5 +1,6 @@
+import type { ServiceKind } from '@/lib/modules/module';
 import type { PlanSection } from '@/lib/plan/schema';
-import type { CheckGroup, ServiceKind } from '@/lib/preflight/check';
+import type { CheckGroup } from '@/lib/preflight/check';
 
 /** What the page has to know of one check beside its texts; made on the server, where the catalogue is. */
 export type CheckInfo = {

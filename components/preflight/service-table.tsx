@@ -5,7 +5,7 @@ import { Glyph } from '@/components/ui/glyph';
 import { Icon, type IconName } from '@/components/ui/icons';
 import { Mono } from '@/components/ui/mono';
 import { useNameList } from '@/components/ui/use-name-list';
-import type { ServiceKind } from '@/lib/preflight/check';
+import type { ServiceKind } from '@/lib/modules/module';
 import type { Report } from '@/lib/preflight/result';
 import { indexOf, type SquareState, squareOf, worstOf } from './matrix';
 import type { Chosen } from './matrix-table';

@@ -1,5 +1,5 @@
 import type { HostConnection } from '@/lib/hosts/connection';
-import { hasNfsPair } from '@/lib/plan/nfs-volumes';
+import { hasNfsPair } from '@/lib/modules/storage/nfs-volumes';
 import { hostsWithRole, type Plan } from '@/lib/plan/schema';
 import { NoConnection, reach } from '@/lib/preflight/probes/services/reach';
 import { scriptFile } from '@/lib/text/script-file';

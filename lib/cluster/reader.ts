@@ -5,11 +5,10 @@ import { kubeconfigEnd } from '@/lib/kubernetes/kubeconfig-end';
 import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import { watchCluster } from '@/lib/kubernetes/watch-cluster';
 import { watchObjects } from '@/lib/kubernetes/watch-objects';
+import { nfsVolumesOf } from '@/lib/modules/storage/nfs-volumes';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
-import { nfsVolumesOf } from '@/lib/plan/nfs-volumes';
 import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { ApiAsker } from './ask-api';
-import { askCeph } from './ask-ceph';
 import { CertificateAsker } from './ask-certificates';
 import { askDisks } from './ask-disks';
 import { askEtcd } from './ask-etcd';
@@ -22,6 +21,7 @@ import { type ControlPlaneRoute, routeOf } from './control-plane-route';
 import { applicationAddress, entryPorts, virtualAddress } from './entry-ports';
 import { hiddenPoints } from './hidden-points';
 import { capabilitiesNow } from './now/capabilities-now';
+import { judgeOfStorage } from './now/storage';
 import { answered, ownProblem, silent } from './reading';
 import { type CertificateEnd, nothingRead, type Readings } from './readings';
 import { repeat } from './repeat';
@@ -224,8 +224,8 @@ export class ClusterReader {
     }
     const nfs = nfsVolumesOf(this.#plan)?.server;
     if (nfs) asking.push(this.#repeatedly('nfs', everyMs.services, (signal) => askNfs(route, this.#plan, nfs, signal)));
-    if (this.#plan.storage.kind === 'ceph')
-      asking.push(this.#repeatedly('ceph', everyMs.services, (signal) => askCeph(api, signal)));
+    const askStorage = judgeOfStorage(this.#plan)?.ask;
+    if (askStorage) asking.push(this.#repeatedly('storage', everyMs.services, (signal) => askStorage(api, signal)));
     if (outside && registry.kind === 'external' && registry.address !== '')
       asking.push(
         this.#repeatedly('registry', everyMs.services, (signal) =>

@@ -59,7 +59,7 @@ export type ServiceReading = {
   found: string;
 };
 
-export type CephReading = Pick<ServiceReading, 'state' | 'found'>;
+export type StorageReading = Pick<ServiceReading, 'state' | 'found'>;
 
 /** Bytes of the filesystem that the kubelet's data are on. */
 export type DiskReading = Record<string, { used: number; of: number }>;
@@ -86,7 +86,7 @@ export type Readings = {
   database: Reading<ServiceReading>;
   registry: Reading<ServiceReading>;
   nfs: Reading<ServiceReading>;
-  ceph: Reading<CephReading>;
+  storage: Reading<StorageReading>;
   disks: Reading<DiskReading>;
   certificates: Reading<CertificateEnd[]>;
 };
@@ -103,7 +103,7 @@ export function nothingRead(): Readings {
     database: unread,
     registry: unread,
     nfs: unread,
-    ceph: unread,
+    storage: unread,
     disks: unread,
     certificates: unread,
   };

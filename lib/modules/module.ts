@@ -1,6 +1,7 @@
 import type { HolderId, Requirement } from '@/lib/plan/availability/requirement';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import type { FactsByHost } from '@/lib/plan/facts';
+import type { toolsOfStep } from '@/lib/plan/host-packages';
 import type { HostPort } from '@/lib/plan/host-ports';
 import type { Requests } from '@/lib/plan/pod-requests';
 import type { RainbondClaim } from '@/lib/plan/rainbond-claims';
@@ -23,16 +24,19 @@ import type { RainbondRelease } from './rainbond/common';
  * | `form.ts`         | the fields of its form                                                | `FormField[]`  |
  * | `rules.ts`        | what can be wrong with it in a plan                                   | `Rule[]`       |
  * | `availability.ts` | what has to live so that it works                                     | `Availability` |
- * | `checks.ts`       | what preflight looks at and tries out                                 | `Probe[]`      |
+ * | `checks.ts`       | what preflight looks at on hosts, or tries out from them              | see below      |
  * | `steps.ts`        | how it comes onto the hosts; not for what other people run            | `Steps`        |
  * | `status.ts`       | how it is now, on the page of a cluster                               | `Judge`        |
  *
- * Checks of a distribution are `HostCheck[]`. Its texts are in `messages/<language>/modules/<section>.<kind>.json`.
+ * Checks are `HostCheck[]` or `Probe[]`. Its texts are in `messages/<language>/modules/<section>.<kind>.json`.
  */
 export type Chosen<S extends Section, K extends Plan[S]['kind'] = Plan[S]['kind']> = Extract<Plan[S], { kind: K }>;
 
 /** A list as it is looked at with a kind that only the plan knows: not every module has every file. */
 export type Listed<T> = Partial<Record<string, T>>;
+
+/** What preflight tries out from hosts. */
+export type ServiceKind = 'load-balancer' | 'vip' | 'mysql' | 'registry' | 'nfs' | 'etcd' | 'storage-class';
 
 /** A member is a pod with the label `app`, Ready while it is in the group, on each node that has `nodeLabel`. */
 type ServiceGroup = {
@@ -48,10 +52,18 @@ type ServiceGroup = {
 type Common<C> = {
   /** Roles of the hosts that it runs on, its first server's first, and on how many hosts each is at the beginning. */
   roles?: readonly { role: ServiceRole; hosts: number }[];
+  /** Those of its roles that this choice has no use for. */
+  idleRoles?(chosen: C): ServiceRole[];
+  /** TCP ports that it takes on the hosts with its roles; `use` is a key that ICU can select on. */
+  serverPorts?(chosen: C): { use: string; ports: number[] };
+  /** Packages that its steps bring onto hosts. */
+  packages?(chosen: C): (keyof typeof toolsOfStep)[];
   /** Its hosts are a group, of which a majority goes on: one of them can be removed from the cluster. */
   group?: ServiceGroup;
   /** Other people run it: what the availability model calls it, and where it is. */
   outside?(chosen: C): { id: HolderId; address: string }[];
+  /** Its row among the services on the page of preflight. */
+  service?(chosen: C): { kind: ServiceKind; name?: string; addresses: string[] };
   /** Its node in the diagram; without it, it has none. */
   node?(
     chosen: C,
@@ -82,6 +94,8 @@ type StorageTraits<C> = Common<C> & {
    * host's disk.
    */
   storageClass?(chosen: C): { name: string; shared: boolean };
+  /** GiB that a disk of each of so many hosts needs for claims of that size; absent: volumes lie elsewhere. */
+  diskGib?(chosen: C, claimedGib: number, hosts: number): number;
 };
 
 type DatabaseTraits<C> = Common<C> & {

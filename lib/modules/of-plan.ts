@@ -61,8 +61,14 @@ export const groupsOf = (plan: Plan, host: PlanHost) =>
   });
 
 /** Roles that any choice for a section gives to hosts. */
-export const rolesOfSection = (section: Section): (Role | ServiceRole)[] =>
+export const rolesOfSection = (section: Section): ServiceRole[] =>
   withRoles.flatMap((each) => (each.section === section ? each.roles.map(({ role }) => role) : []));
+
+/** Roles that the plan's choice for a section uses, with the number of hosts that it begins with. */
+export function rolesInUse(plan: Plan, section: Section) {
+  const { roles = [], idleRoles } = traitsOf(section, plan[section].kind);
+  return roles.filter(({ role }) => !idleRoles?.(plan[section] as never).includes(role));
+}
 
 /** Hosts that serve the plan's choice for a section, those of the first role first. */
 export function serversOf(plan: Plan, section: Section): PlanHost[] {

@@ -1,6 +1,6 @@
-import { onExistingCluster } from '@/lib/modules/of-plan';
+import { isVirtual } from '@/lib/modules/entry/of-plan';
+import { chosenTraits, onExistingCluster } from '@/lib/modules/of-plan';
 import type { HostFacts } from './facts';
-import { hasNfsPair, nfsVolumesOf } from './nfs-volumes';
 import { type OsFamily, osFamilyOf } from './os-family';
 import type { Plan } from './schema';
 
@@ -92,11 +92,9 @@ export function toolsOfInstall(plan: Plan, zstd: boolean): Tool[] {
   const existing = onExistingCluster(plan);
   const steps: (keyof typeof toolsOfStep)[] = existing ? [] : ['packages', 'clock'];
   if (zstd && !existing) steps.push('zstd');
-  if (existing && application.kind === 'keepalived') steps.push('keepalived-of-node');
-  if (!existing && [api.kind, application.kind].includes('keepalived')) steps.push('keepalived');
-  if (nfsVolumesOf(plan)) steps.push('nfs-client');
-  if (plan.storage.kind === 'nfs-server') steps.push(hasNfsPair(plan) ? 'nfs-pair' : 'nfs-server');
-  if (plan.storage.kind === 'longhorn') steps.push('volume-clients');
+  if (existing && isVirtual(application)) steps.push('keepalived-of-node');
+  if (!existing && [api, application].some(isVirtual)) steps.push('keepalived');
+  steps.push(...chosenTraits(plan).flatMap(({ chosen, traits }) => traits.packages?.(chosen) ?? []));
   return [...new Set(steps.flatMap((step): Tool[] => toolsOfStep[step]))];
 }
 

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { portsOf } from './host-ports';
 import { samplePlan, withRainbond } from './samples';
 import type { Plan, PlanHost } from './schema';
+import { storageSchema } from './schema';
 
 const numbers = (plan: Plan, index: number) => portsOf(plan, plan.hosts[index] as PlanHost).map(({ port }) => port);
 
@@ -33,11 +34,14 @@ test('an etcd host of its own runs no kubelet', () => {
   ).toEqual([2379, 2380, 2381]);
 });
 
-test('managed services bring their ports', () => {
+test('managed services bring their ports, and a role that the plan doesn’t use none', () => {
   const plan = samplePlan(({ hosts }) => {
     (hosts[0] as PlanHost).roles = ['nfs-primary', 'mysql-replica'];
     (hosts[1] as PlanHost).roles = ['worker'];
   });
+  expect(numbers(plan, 0)).toEqual([]);
+  plan.storage = storageSchema.parse({ kind: 'nfs-server' });
+  plan.database = { kind: 'mysql-pair', replication: 'asynchronous' };
   expect(numbers(plan, 0)).toEqual([2049, 3306, 3380]);
 });
 

@@ -1,7 +1,5 @@
-import { rolePort } from '@/lib/modules/database/in-cluster';
-import { pairPort } from '@/lib/modules/database/mysql-pair/traits';
-import { chosenTraits } from '@/lib/modules/of-plan';
-import { copyPort, hasNfsPair } from './nfs-volumes';
+import { sections } from '@/lib/modules/choices';
+import { chosenTraits, traitsOf } from '@/lib/modules/of-plan';
 import type { Plan, PlanHost } from './schema';
 
 /** `use` is a key that ICU can select on: who will listen there. */
@@ -29,10 +27,10 @@ export function portsOf(plan: Plan, { roles }: PlanHost): HostPort[] {
     ports.push(...chosenTraits(plan).flatMap(({ traits }) => traits.nodePorts ?? []));
   }
   if (roles.includes('gateway') && plan.rainbond.kind !== 'none') add('gateway', 80, 443, 6060, 7070, 8443);
-  if (roles.includes('nfs-primary') || roles.includes('nfs-secondary'))
-    add('nfs', 2049, ...(hasNfsPair(plan) ? [copyPort] : []));
-  // And where proxies ask who writes.
-  if (roles.includes('mysql') && plan.database.kind === 'mysql-group') add('mysql', plan.database.port, rolePort);
-  if (roles.includes('mysql-primary') || roles.includes('mysql-replica')) add('mysql', pairPort, rolePort);
+  for (const section of sections) {
+    const traits = traitsOf(section, plan[section].kind);
+    const taken = traits.serverPorts?.(plan[section] as never);
+    if (taken && traits.roles?.some(({ role }) => roles.includes(role))) add(taken.use, ...taken.ports);
+  }
   return ports;
 }

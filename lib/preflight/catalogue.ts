@@ -29,7 +29,9 @@ export const apiChecks: ApiCheck[] = clusterChecks;
 
 /** What the plan takes from outside, proved by use from the hosts that will use it; in the order of the page. */
 const moduleProbes: Probe[] = (['entry', 'database', 'registry', 'storage', 'etcd'] as const).flatMap((section) =>
-  Object.values(ofModules[section]).flat(),
+  Object.values<(Probe | HostCheck)[]>(ofModules[section])
+    .flat()
+    .filter((each) => 'checks' in each),
 );
 
 export const probes: Probe[] = [...networkProbes, ...moduleProbes, chartRepositoryProbe, sourcesProbe];

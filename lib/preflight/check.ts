@@ -1,5 +1,6 @@
 import type { Unavailable } from '@/lib/artifacts/resolve/unavailable';
 import type { ClusterPart, ClusterParts } from '@/lib/kubernetes/cluster-parts';
+import type { ServiceKind } from '@/lib/modules/module';
 import type { BundleReading } from '@/lib/plan/bundle-reading';
 import type { FactsByHost, HostFacts } from '@/lib/plan/facts';
 import type { Finding, Judgement } from '@/lib/plan/finding';
@@ -152,10 +153,6 @@ export type ApiCheck = Common & {
 };
 
 export type Check = HostCheck | CompareCheck | ProbeCheck | ApiCheck;
-
-/** Rows of the page's second table. */
-const serviceKinds = ['load-balancer', 'vip', 'mysql', 'registry', 'nfs', 'etcd', 'storage-class'] as const;
-export type ServiceKind = (typeof serviceKinds)[number];
 
 export const passed = (values: CheckValues = {}): Outcome => ({ state: 'passed', values });
 /** What a judge says of a finding: 'block' can't work; 'risk' blocks until it is accepted with a reason. */

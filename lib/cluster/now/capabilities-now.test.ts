@@ -70,7 +70,7 @@ function well(change: Partial<Readings> = {}): Readings {
     database: answered(service, at),
     registry: answered(service, at),
     nfs: answered(service, at),
-    ceph: answered(service, at),
+    storage: answered(service, at),
     disks: answered({}, at),
     certificates: answered([], at),
     ...change,
@@ -301,4 +301,15 @@ it.each([
   });
   const classes = [{ name: 'longhorn', provisioner: 'driver.longhorn.io' }];
   expect(of('storage-io', { objects: answered(objects({ longhorn, classes }), at) }, plan)).toBe(state);
+});
+
+it.each([
+  ['limited', 'degraded volumesDegraded'],
+  ['down', 'down volumesFaulted'],
+] as const)('with all managers ready and volumes that are %s, it is %s', (state, said) => {
+  const plan = samplePlan((each) => {
+    each.storage = { kind: 'longhorn', replicas: 3, storageClass: 'longhorn' };
+  });
+  const seen = answered(objects({ longhorn: { ready: 3, of: 3 } }), at);
+  expect(of('storage-io', { objects: seen, storage: answered({ state, found: 'web/data' }, at) }, plan)).toBe(said);
 });

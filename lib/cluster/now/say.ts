@@ -1,12 +1,17 @@
+import type { ApiClient } from '@/lib/kubernetes/api-client';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import type { Plan } from '@/lib/plan/schema';
 import type { Reading } from '../reading';
-import type { Readings } from '../readings';
+import type { Readings, StorageReading } from '../readings';
 import type { CapabilityNow, CapabilityState } from '../view';
 
 /** What a capability is judged from. */
 export type Seen = { plan: Plan; readings: Readings };
-export type Judge = (seen: Seen) => CapabilityNow;
+export type Judge = {
+  (seen: Seen): CapabilityNow;
+  /** Of a storage that tells how it is: gives the reading `storage`. */
+  ask?(api: Pick<ApiClient, 'get'>, signal: AbortSignal): Promise<StorageReading>;
+};
 
 /** A verdict from readings that all answer now. Its age is that of the oldest one. */
 export function say(

@@ -1,12 +1,16 @@
 import { status } from '@/lib/modules/lists/status';
-import { nfsVolumesOf } from '@/lib/plan/nfs-volumes';
+import type { Listed } from '@/lib/modules/module';
+import { nfsVolumesOf } from '@/lib/modules/storage/nfs-volumes';
+import type { Plan } from '@/lib/plan/schema';
 import { storageClassOf } from '@/lib/plan/storage-class';
 import { current } from '../reading';
 import { type Judge, say, unknown } from './say';
 
+export const judgeOfStorage = ({ storage }: Plan) => (status.storage as Listed<Judge>)[storage.kind];
+
 /** What makes the volumes, where its module knows how it is; else the plan's StorageClass, claims and the pods that use them. */
 export const storageIo: Judge = (known) => {
-  const own = (status.storage as Partial<Record<string, Judge>>)[known.plan.storage.kind]?.(known);
+  const own = judgeOfStorage(known.plan)?.(known);
   return own && own.state !== 'up' ? own : volumes(known);
 };
 

@@ -105,7 +105,7 @@ nodes=$(kubectl get nodes -o 'go-template={{range .items}}{{$n := .metadata.name
 writer=$(awk 'NR == 1' <<< "$nodes")
 [ -n "$writer" ] || { echo 'Found no node that takes pods' >&2; exit 1; }
 start writer "$writer" 'set -e; echo ${word} > /data/proof; sync'
-wait_for 150 "a pod on $writer that writes" ended writer
+wait_for 300 "a pod on $writer that writes" ended writer
 readers=$(awk 'NR > 1' <<< "$nodes")
 [ -n "$readers" ] || { echo "There is one node: it reads what it wrote"; readers=$writer; }
 count=0
@@ -116,7 +116,7 @@ done <<< "$readers"
 count=0
 while read -r node; do
   count=$((count + 1))
-  wait_for 150 "a pod on $node that reads" ended "reader-$count" </dev/null
+  wait_for 300 "a pod on $node that reads" ended "reader-$count" </dev/null
   echo "written on $writer, read on $node"
 done <<< "$readers"
 kubectl -n ${storageNamespace} create configmap slipway-storage-proved --from-literal=key="$(proof_key)" --dry-run=client -o yaml | kubectl apply -f - >/dev/null
@@ -126,7 +126,7 @@ remove true`,
 phase=$(kubectl get namespace ${namespace} --ignore-not-found -o 'jsonpath={.status.phase}')
 [ "\${phase:-gone}" != Active ] || { echo 'Namespace ${namespace} is still there' >&2; exit 1; }
 echo 'What one node writes into a volume of ${storageClass}, the others read'`,
-    deadlineSeconds: { act: 600 },
+    deadlineSeconds: { act: 1200 },
     estimateSeconds: 20,
   });
 }

@@ -2,8 +2,8 @@ import { deploymentName, rootName } from '@/lib/modules/storage/external-nfs/man
 import { storageNamespace } from '@/lib/modules/storage/names';
 import { type Pair, peerOf, roleFunctions } from '@/lib/modules/storage/nfs-server/pair';
 import { nfsService } from '@/lib/modules/storage/nfs-server/service';
+import { nfsVolumesOf } from '@/lib/modules/storage/nfs-volumes';
 import { storageProof } from '@/lib/modules/storage/proof';
-import { nfsVolumesOf } from '@/lib/plan/nfs-volumes';
 import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
 import { withoutMilestones } from '@/lib/runbook/milestones';
 import { type Runbook, runbookSchema } from '@/lib/runbook/runbook';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { hasNfsPair } from '@/lib/plan/nfs-volumes';
+import { hasNfsPair } from '@/lib/modules/storage/nfs-volumes';
 import type { Operation } from '../operation';
 
 /** The secondary of the NFS pair becomes the primary. */

@@ -1,9 +1,9 @@
 import type { z } from 'zod';
 import { installedOf } from '@/lib/cluster/installed';
 import { onExistingCluster } from '@/lib/modules/of-plan';
+import { nfsVolumesOf } from '@/lib/modules/storage/nfs-volumes';
 import { helmHostOf } from '@/lib/plan/helm-host';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
-import { nfsVolumesOf } from '@/lib/plan/nfs-volumes';
 import type { Plan } from '@/lib/plan/schema';
 import { hostsBySsh, isReachedBySsh } from '@/lib/plan/ssh-hosts';
 import { compileUninstall } from '@/lib/runbook/rainbond/uninstall';

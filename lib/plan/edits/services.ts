@@ -100,7 +100,7 @@ export function removeService(plan: Plan, slot: Slot): Plan {
     const left = api.kind === 'application-entry' ? ({ kind: 'host' } as const) : api;
     return { ...plan, entry: { api: left, application: { kind: 'none' } } };
   }
-  const roles = rolesOfSection(slot);
+  const roles: string[] = rolesOfSection(slot);
   const hosts = plan.hosts.map((host) =>
     host.roles.some((role) => roles.includes(role))
       ? { ...host, roles: host.roles.filter((role) => !roles.includes(role)) }

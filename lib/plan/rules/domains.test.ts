@@ -3,6 +3,7 @@ import { testFix } from '@/lib/plan/fixes/testing';
 import { declareDomain, planDomainsValid, planFailureDomains } from '@/lib/plan/rules/domains';
 import { testRule } from '@/lib/plan/rules/testing';
 import type { Plan, PlanHost, Role, ServiceRole } from '@/lib/plan/schema';
+import { storageSchema } from '@/lib/plan/schema';
 
 describe('declare-domain', () => {
   testFix(declareDomain, [
@@ -168,6 +169,31 @@ describe('plan.failure.domains', () => {
         ],
       },
       {
+        title: 'two of three members of MySQL’s group in one rack',
+        template: 'six-hosts',
+        plan: (plan) => {
+          inDomains('A', 'B', 'C', 'A', 'B', 'C').plan(plan);
+          plan.database = { kind: 'mysql-group', port: 3306 };
+          only('mysql', 0, 3, 4)(plan);
+        },
+        findings: [
+          {
+            severity: 'warn',
+            hosts: ['node-1', 'node-4'],
+            values: {
+              problem: 'mysql',
+              domain: 'A',
+              kind: 'rack',
+              found: 2,
+              of: 3,
+              needed: 2,
+              left: 1,
+              hosts: 'node-1, node-4',
+            },
+          },
+        ],
+      },
+      {
         title: 'control planes apart from etcd, all in one rack',
         template: 'nine-hosts',
         ...inDomains('A', 'A', 'A', 'A', 'B', 'C', 'A', 'B', 'C'),
@@ -191,7 +217,10 @@ describe('plan.failure.domains', () => {
       {
         title: 'an NFS pair and a MySQL pair in the same rack',
         template: 'six-hosts',
-        plan: ({ hosts }) => {
+        plan: (plan) => {
+          const { hosts } = plan;
+          plan.storage = storageSchema.parse({ kind: 'nfs-server', mode: 'primary-secondary' });
+          plan.database = { kind: 'mysql-pair', replication: 'asynchronous' };
           hosts[0]?.roles.push('nfs-primary', 'mysql-primary');
           hosts[3]?.roles.push('nfs-secondary', 'mysql-replica');
         },

@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { sections } from '@/lib/modules/choices';
+import { serversOf, traitsOf } from '@/lib/modules/of-plan';
 import { wantsKind } from '@/lib/plan/domain-name';
 import { domainsOf } from '@/lib/plan/edits/domains';
 import { etcdLayout } from '@/lib/plan/etcd-layout';
@@ -60,17 +62,18 @@ function groupsOf(plan: Plan): Group[] {
     hosts: plan.hosts.filter((host) => names.some((name) => host.roles.includes(name))),
     needed: 1,
   });
-  const ceph = hostsWithRole(plan, 'ceph');
   return [
     { problem: 'etcd', hosts: etcd, needed: quorum(etcd.length) },
     // Stacked, the loss of a majority of etcd says it already.
     ...(etcdLayout(plan) === 'stacked' ? [] : [of('controlPlane', 'control-plane')]),
     of('gateway', 'gateway'),
     of('worker', 'worker'),
-    of('nfs', 'nfs-primary', 'nfs-secondary'),
-    of('mysql', 'mysql-primary', 'mysql-replica'),
-    // Its monitors vote as etcd's members do.
-    { problem: 'ceph', hosts: ceph, needed: quorum(ceph.length) },
+    ...sections.flatMap((section): Group[] => {
+      const { group, roles: [first] = [] } = traitsOf(section, plan[section].kind);
+      const hosts = serversOf(plan, section).filter((host, at, all) => all.indexOf(host) === at);
+      // Members of a group vote as etcd's do. `nfs-primary` is a role of `nfs`.
+      return first ? [{ problem: first.role.replace(/-.*/, ''), hosts, needed: group ? quorum(hosts.length) : 1 }] : [];
+    }),
   ];
 }
 

@@ -221,6 +221,22 @@ describe('plan.db.exclusive', () => {
         ],
       },
       {
+        title: 'a member of a group beside a pair',
+        plan: (plan) => {
+          plan.database = { kind: 'mysql-pair', replication: 'asynchronous' };
+          plan.hosts[2]?.roles.push('mysql');
+        },
+        findings: [
+          {
+            severity: 'warn',
+            hosts: ['node-3'],
+            path: 'hosts.2.roles',
+            values: { host: 'node-3', role: 'mysql', database: 'mysqlPair' },
+            fix: 'drop-role',
+          },
+        ],
+      },
+      {
         title: 'a host that does nothing else keeps its role until it has another',
         plan: ({ hosts }) => {
           Object.assign(hosts[2] ?? {}, { roles: ['mysql-replica'] });

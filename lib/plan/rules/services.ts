@@ -1,14 +1,14 @@
-import { rainbondOf } from '@/lib/modules/of-plan';
+import { rainbondOf, rolesInUse, rolesOfSection, traitsOf } from '@/lib/modules/of-plan';
 import { chartSourceOf } from '@/lib/plan/chart-source';
 import { credentialUses } from '@/lib/plan/credential-kinds';
 import { credentialProblemAt } from '@/lib/plan/credential-problem';
+import { dropRole } from '@/lib/plan/fixes/roles';
 import { isDnsName } from '@/lib/plan/host-name';
 import { messageKey } from '@/lib/plan/message-key';
 import { labelOf } from '@/lib/plan/node-networks';
 import { type Found, rule } from '@/lib/plan/rule';
-import { hostsWithRole, type Plan, type ServiceRole } from '@/lib/plan/schema';
+import { hostsWithRole, type Plan, type ServiceRole, serviceRoles } from '@/lib/plan/schema';
 import { isServiceAddress } from '@/lib/plan/service-address';
-import { idleServices, withdrawService } from '@/lib/plan/service-hosts';
 
 function serverProblem(text: string): string | null {
   if (text === '') return 'serverEmpty';
@@ -27,38 +27,17 @@ function classProblem(text: string): string | null {
   return isDnsName(text) && text === text.toLowerCase() ? null : 'classFormat';
 }
 
-function fieldsOf({ storage }: Plan): { field: string; found: string; problem: string | null }[] {
-  switch (storage.kind) {
-    case 'none':
-    case 'built-in':
-      return [];
-    case 'storage-class':
-      return [{ field: 'name', found: storage.name, problem: classProblem(storage.name) }];
-    case 'external-nfs':
-      return [
-        { field: 'server', found: storage.server, problem: serverProblem(storage.server) },
-        { field: 'path', found: storage.path, problem: pathProblem(storage.path) },
-        { field: 'storageClass', found: storage.storageClass, problem: classProblem(storage.storageClass) },
-      ];
-    case 'nfs-server':
-      return [
-        { field: 'path', found: storage.path, problem: pathProblem(storage.path) },
-        { field: 'storageClass', found: storage.storageClass, problem: classProblem(storage.storageClass) },
-      ];
-    case 'longhorn':
-    case 'ceph':
-      return [{ field: 'storageClass', found: storage.storageClass, problem: classProblem(storage.storageClass) }];
-  }
-}
+/** By the name of a field: every kind of storage means the same by it. */
+const problemOfField = { name: classProblem, server: serverProblem, path: pathProblem, storageClass: classProblem };
 
-export const planStorageFields = rule('plan.storage.fields', 'storage', ({ plan }) => {
-  return fieldsOf(plan).flatMap(({ field, found, problem }): Found[] =>
-    problem === null ? [] : [{ severity: 'block', path: `storage.${field}`, values: { problem, found } }],
-  );
-});
-
-/** Ceph's monitors vote, and three copies want three hosts (Rook, "Ceph cluster": mon count 3, failure domain host). */
-const cephHosts = 3;
+export const planStorageFields = rule('plan.storage.fields', 'storage', ({ plan }) =>
+  Object.entries(problemOfField).flatMap(([field, problemOf]): Found[] => {
+    const found = (plan.storage as Record<string, unknown>)[field];
+    if (typeof found !== 'string') return [];
+    const problem = problemOf(found);
+    return problem === null ? [] : [{ severity: 'block', path: `storage.${field}`, values: { problem, found } }];
+  }),
+);
 
 function exactlyOne(plan: Plan, role: ServiceRole): Found[] {
   const holders = hostsWithRole(plan, role);
@@ -73,71 +52,56 @@ function exactlyOne(plan: Plan, role: ServiceRole): Found[] {
   ];
 }
 
-function twoOnOne(plan: Plan): Found[] {
-  return hostsWithRole(plan, 'nfs-primary')
-    .filter((host) => host.roles.includes('nfs-secondary'))
+function twoOnOne(plan: Plan, first: ServiceRole, second: ServiceRole): Found[] {
+  return hostsWithRole(plan, first)
+    .filter((host) => host.roles.includes(second))
     .map((host) => ({
       severity: 'block',
       path: 'storage.kind',
       hosts: [host.name],
-      values: { problem: 'same', role: 'nfsSecondary', found: host.name, needed: 2 },
+      values: { problem: 'same', role: messageKey(second), found: host.name, needed: 2 },
     }));
 }
 
-/** The hosts that a storage of the plan's own runs on. */
+/** The hosts that a storage of the plan's own runs on: a whole group, or one host for each role. */
 export const planStorageHosts = rule('plan.storage.hosts', 'storage', ({ plan }) => {
-  const { storage } = plan;
-  if (storage.kind === 'ceph') {
-    const holders = hostsWithRole(plan, 'ceph');
-    if (holders.length >= cephHosts) return [];
-    const values = { problem: 'few', role: 'ceph', found: holders.length, needed: cephHosts };
-    return [{ severity: 'block', path: 'storage.kind', hosts: holders.map(({ name }) => name), values }];
-  }
-  if (storage.kind !== 'nfs-server') return [];
-  const primary = exactlyOne(plan, 'nfs-primary');
-  if (storage.mode === 'single') return primary;
-  return [...primary, ...exactlyOne(plan, 'nfs-secondary'), ...twoOnOne(plan)];
+  const roles = rolesInUse(plan, 'storage');
+  const [first, second] = roles;
+  if (!first) return [];
+  if (!traitsOf('storage', plan.storage.kind).group)
+    return [
+      ...roles.flatMap(({ role }) => exactlyOne(plan, role)),
+      ...(second ? twoOnOne(plan, first.role, second.role) : []),
+    ];
+  const holders = hostsWithRole(plan, first.role);
+  if (holders.length >= first.hosts) return [];
+  const values = { problem: 'few', role: messageKey(first.role), found: holders.length, needed: first.hosts };
+  return [{ severity: 'block', path: 'storage.kind', hosts: holders.map(({ name }) => name), values }];
 });
 
-function unusedRoles({ storage }: Plan): ServiceRole[] {
-  const nfs: ServiceRole[] =
-    storage.kind !== 'nfs-server'
-      ? ['nfs-primary', 'nfs-secondary']
-      : storage.mode === 'single'
-        ? ['nfs-secondary']
-        : [];
-  return storage.kind === 'ceph' ? nfs : [...nfs, 'ceph'];
+/** A plan has one choice for a section: a role of another choice does no harm, and nothing uses it. */
+function idleRoles(plan: Plan, section: 'storage' | 'database'): Found[] {
+  const used = rolesInUse(plan, section).map(({ role }) => role);
+  const idle = serviceRoles.filter((role) => rolesOfSection(section).includes(role) && !used.includes(role));
+  return idle.flatMap((role) =>
+    hostsWithRole(plan, role).map(
+      (host): Found => ({
+        severity: 'warn',
+        hosts: [host.name],
+        path: `hosts.${plan.hosts.indexOf(host)}.roles`,
+        values: { host: labelOf(plan, host), role: messageKey(role), [section]: messageKey(plan[section].kind) },
+        // Not for a host that would be left with nothing to do.
+        fix:
+          host.name !== '' && host.roles.length > 1
+            ? dropRole.offer({ host: host.name, role: messageKey(role) })
+            : null,
+      }),
+    ),
+  );
 }
 
-/** One kind of storage for a plan: a role of another kind would set up a service that nothing uses. */
-export const planStorageExclusive = rule('plan.storage.exclusive', 'storage', ({ plan }) => {
-  return idleServices(plan, unusedRoles(plan)).map(
-    ({ host, index, role }): Found => ({
-      severity: 'warn',
-      hosts: [host.name],
-      path: `hosts.${index}.roles`,
-      values: { host: labelOf(plan, host), role: messageKey(role), storage: messageKey(plan.storage.kind) },
-      fix: withdrawService(host, role),
-    }),
-  );
-});
-
-/**
- * Built-in, external or a pair: hosts have MySQL roles only for the last. The plan names one kind, so two can't be chosen; a role that nothing
- * uses does no harm to the database that is: a warning.
- */
-export const planDbExclusive = rule('plan.db.exclusive', 'database', ({ plan }) => {
-  if (plan.database.kind === 'mysql-pair') return [];
-  return idleServices(plan, ['mysql-primary', 'mysql-replica']).map(
-    ({ host, index, role }): Found => ({
-      severity: 'warn',
-      hosts: [host.name],
-      path: `hosts.${index}.roles`,
-      values: { host: labelOf(plan, host), role: messageKey(role), database: messageKey(plan.database.kind) },
-      fix: withdrawService(host, role),
-    }),
-  );
-});
+export const planStorageExclusive = rule('plan.storage.exclusive', 'storage', ({ plan }) => idleRoles(plan, 'storage'));
+export const planDbExclusive = rule('plan.db.exclusive', 'database', ({ plan }) => idleRoles(plan, 'database'));
 
 /** Services outside that ask who is there: the plan names a stored credential for each, of the kind that fits. */
 export const planServiceCredential = rule('plan.service.credential', 'database', ({ plan, credentials = null }) => {

@@ -1,5 +1,6 @@
 import type { Book, CheckInfo, ServiceRow } from '@/components/preflight/page-data';
 import { isOutside, isVirtual } from '@/lib/modules/entry/of-plan';
+import { traitsOf } from '@/lib/modules/of-plan';
 import type { Plan } from '@/lib/plan/schema';
 import { catalogue } from '@/lib/preflight/catalogue';
 import type { CheckContext } from '@/lib/preflight/check';
@@ -35,18 +36,17 @@ export function bookOf(context: CheckContext): Book {
   };
 }
 
-function servicesOf({ entry, storage, registry, database, etcd }: Plan): ServiceRow[] {
+function servicesOf(plan: Plan): ServiceRow[] {
   const rows: ServiceRow[] = [];
   const add = (kind: ServiceRow['kind'], name: string, ...addresses: string[]) => {
     const address = [...new Set(addresses.filter((each) => each !== ''))].join(', ');
     if (address !== '') rows.push({ kind, name, address });
   };
-  if (database.kind === 'external') add('mysql', `MySQL ${database.version}`, `${database.host}:${database.port}`);
-  if (registry.kind === 'external') add('registry', '', registry.address);
-  if (storage.kind === 'external-nfs') add('nfs', `NFS ${storage.version}`, `${storage.server}:${storage.path}`);
-  if (storage.kind === 'storage-class') add('storage-class', '', storage.name);
-  if (etcd.kind === 'external') add('etcd', '', ...etcd.endpoints);
-  const entries = [entry.api, entry.application];
+  for (const section of ['database', 'registry', 'storage', 'etcd'] as const) {
+    const service = traitsOf(section, plan[section].kind).service?.(plan[section] as never);
+    if (service) add(service.kind, service.name ?? '', ...service.addresses);
+  }
+  const entries = [plan.entry.api, plan.entry.application];
   add('load-balancer', '', ...entries.map((each) => (isOutside(each) ? each.address : '')));
   add('vip', '', ...entries.map((each) => (isVirtual(each) ? each.address : '')));
   return rows;

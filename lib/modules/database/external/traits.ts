@@ -8,6 +8,7 @@ const traits: Traits<'database', 'external'> = {
     ...{ host, port, user, secret: credential && databaseSecret },
     ...{ console: consoleDatabase, region: regionDatabase },
   }),
+  service: ({ host, port, version }) => ({ kind: 'mysql', name: `MySQL ${version}`, addresses: [`${host}:${port}`] }),
   outside: ({ host }) => [{ id: 'service:database', address: host }],
   node: ({ host, port, version, consoleDatabase, regionDatabase }) => ({
     address: host && `${host}:${port}`,

@@ -1,7 +1,7 @@
 import { hostsWithRole } from '@/lib/plan/schema';
 import { addressOfFirst } from '../../addresses';
 import type { Traits } from '../../module';
-import { databaseNamespace, memberLabel, ownMysqlTraits } from '../in-cluster';
+import { databaseNamespace, memberLabel, ownMysqlTraits, rolePort } from '../in-cluster';
 
 /** Two of three go on without the third; two alone could not tell who is cut off. */
 export const groupSize = 3;
@@ -10,6 +10,7 @@ const traits: Traits<'database', 'mysql-group'> = {
   roles: [{ role: 'mysql', hosts: groupSize }],
   group: { name: 'MySQL', namespace: databaseNamespace, app: 'mysql', nodeLabel: memberLabel },
   ...ownMysqlTraits((plan) => hostsWithRole(plan, 'mysql').length),
+  serverPorts: ({ port }) => ({ use: 'mysql', ports: [port, rolePort] }),
   node: ({ port }, servers) => ({
     address: addressOfFirst(servers, `:${port}`),
     values: { count: servers.length },

@@ -1,6 +1,6 @@
 import { addressOfFirst } from '../../addresses';
 import type { Traits } from '../../module';
-import { ownMysqlTraits } from '../in-cluster';
+import { ownMysqlTraits, rolePort } from '../in-cluster';
 
 export const pairPort = 3306;
 
@@ -10,6 +10,7 @@ const traits: Traits<'database', 'mysql-pair'> = {
     { role: 'mysql-replica', hosts: 1 },
   ],
   ...ownMysqlTraits(() => 2),
+  serverPorts: () => ({ use: 'mysql', ports: [pairPort, rolePort] }),
   node: ({ replication }, servers) => ({
     address: addressOfFirst(servers, `:${pairPort}`),
     values: { waits: replication === 'asynchronous' ? 'no' : 'yes' },

@@ -2,6 +2,7 @@ import { portIn } from '../../addresses';
 import type { Traits } from '../../module';
 
 const traits: Traits<'registry', 'external'> = {
+  service: ({ address }) => ({ kind: 'registry', addresses: [address] }),
   outside: ({ address }) => [{ id: 'service:registry', address }],
   node: ({ address, scheme, ca }) => ({
     address,

@@ -1,5 +1,5 @@
-import { upstreamProvisioner } from '@/lib/plan/nfs-volumes';
 import type { Chosen, FormField } from '../../module';
+import { upstreamProvisioner } from '../nfs-volumes';
 
 const form: FormField<Chosen<'storage', 'external-nfs'>>[] = [
   { name: 'server', placeholder: '10.0.0.60' },

@@ -1,4 +1,3 @@
-import type { NfsVolumes } from '@/lib/plan/nfs-volumes';
 import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import type { Step } from '@/lib/runbook/runbook';
 import type { ServiceTarget } from '@/lib/runbook/service-target';
@@ -6,6 +5,7 @@ import { file, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { madeClass, mark } from '../made-class';
 import { storageNamespace as namespace } from '../names';
+import type { NfsVolumes } from '../nfs-volumes';
 import {
   deploymentName,
   provisionerManifests,

@@ -1,9 +1,9 @@
 import { describe } from 'vitest';
 import { planStorageImage } from '@/lib/modules/storage/external-nfs/rules';
-import { upstreamProvisioner } from '@/lib/plan/nfs-volumes';
 import { testRule } from '@/lib/plan/rules/testing';
 import { sampleBundle } from '@/lib/plan/samples';
 import { type Plan, registrySchema, storageSchema } from '@/lib/plan/schema';
+import { upstreamProvisioner } from '../nfs-volumes';
 
 describe('plan.storage.image', () => {
   const nfs =

@@ -1,7 +1,7 @@
-import { nfsVolumesOf, provisionerImageOf } from '@/lib/plan/nfs-volumes';
 import { registryHostOf } from '@/lib/plan/rainbond-images';
 import { rule } from '@/lib/plan/rule';
 import { onExistingCluster } from '../../of-plan';
+import { nfsVolumesOf, provisionerImageOf } from '../nfs-volumes';
 
 /** A name with a tag or a digest, so that every node runs the same (OCI distribution-spec, 1.1). */
 const image =

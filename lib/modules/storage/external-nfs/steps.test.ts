@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import type { NfsVolumes } from '@/lib/plan/nfs-volumes';
 import { samplePlan } from '@/lib/plan/samples';
 import { storageSchema } from '@/lib/plan/schema';
 import { compile } from '@/lib/runbook/compile';
@@ -11,6 +10,7 @@ import { render } from '@/lib/runbook/render';
 import type { Step } from '@/lib/runbook/runbook';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
 import { quote } from '@/lib/text/quote';
+import type { NfsVolumes } from '../nfs-volumes';
 import { storageProof } from '../proof';
 import { provisionerManifests, rootName, storageClassManifest } from './manifests';
 import { nfsProvisioner } from './provisioner';

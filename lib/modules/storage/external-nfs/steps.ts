@@ -1,4 +1,3 @@
-import { type NfsVolumes, provisionerImageOf } from '@/lib/plan/nfs-volumes';
 import { imagesOf } from '@/lib/runbook/bundle-images';
 import { CompileError } from '@/lib/runbook/compile-error';
 import { nfsClientPackage } from '@/lib/runbook/kubernetes/packages';
@@ -6,6 +5,7 @@ import { after } from '@/lib/runbook/milestones';
 import type { ServiceTarget } from '@/lib/runbook/service-target';
 import type { Steps } from '../../module';
 import { storageNamespace } from '../names';
+import { type NfsVolumes, provisionerImageOf } from '../nfs-volumes';
 import { storageProof, storageProofNamespace } from '../proof';
 import { rootName } from './manifests';
 import { nfsProvisioner } from './provisioner';

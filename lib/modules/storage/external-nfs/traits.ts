@@ -1,10 +1,12 @@
-import { provisionerImageOf } from '@/lib/plan/nfs-volumes';
 import type { Traits } from '../../module';
+import { provisionerImageOf } from '../nfs-volumes';
 
 const traits: Traits<'storage', 'external-nfs'> = {
   storageClass: ({ storageClass }) => ({ name: storageClass, shared: true }),
   // Nodes of a cluster that exists pull it.
   images: (chosen, { kubernetes }) => (kubernetes.distribution === 'existing' ? [] : [provisionerImageOf(chosen, [])]),
+  packages: () => ['nfs-client'],
+  service: ({ server, path, version }) => ({ kind: 'nfs', name: `NFS ${version}`, addresses: [`${server}:${path}`] }),
   outside: ({ server }) => [{ id: 'service:nfs', address: server }],
   node: ({ server, path, version, storageClass }) => ({
     address: server && `${server}:${path}`,

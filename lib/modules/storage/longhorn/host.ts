@@ -3,6 +3,7 @@ import { after } from '@/lib/runbook/milestones';
 import type { Step } from '@/lib/runbook/runbook';
 import type { ServiceTarget } from '@/lib/runbook/service-target';
 import { file, filesInPlace, step } from '@/lib/runbook/step';
+import { dataFolder } from './room';
 
 /** What Longhorn calls its disks (SCSI vendor and product), which multipathd would take for paths to one. */
 const disks = { vendor: 'IET', product: 'VIRTUAL-DISK' };
@@ -26,6 +27,7 @@ blacklist {
     ),
   ];
   const state = `ready() {
+  ! findmnt --fstab ${dataFolder} >/dev/null || mountpoint -q ${dataFolder} || { echo '/etc/fstab has a disk for ${dataFolder}, which is not mounted: mount it, or take its line out'; return 1; }
   [ -d /sys/class/iscsi_transport/tcp ] || { echo 'The kernel module iscsi_tcp is not loaded'; return 1; }
   systemctl is-active --quiet iscsid.service || { echo 'iscsid does not run: see journalctl -u iscsid'; return 1; }
   systemctl is-active --quiet multipathd.service || return 0

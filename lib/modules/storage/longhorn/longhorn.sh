@@ -20,6 +20,13 @@ longhorn_runs() {
       return 1
     }
   done
+  seen=$(disks) || return 1
+  ! grep -v '^[^ ]* [^ ]* True ' <<< "$seen" | grep . || return 1
   seen=$(kubectl -n longhorn-system get nodes.longhorn.io -o 'jsonpath={range .items[*].status.diskStatus.*.conditions[?(@.type=="Schedulable")]}{.status} {.message}{"\n"}{end}') || return 1
   grep -q '^True' <<< "$seen" || { echo "no disk takes volumes: ${seen:-no disk is known yet}"; return 1; }
+}
+disks() { # of nodes that are in the cluster, a line each: NODE DISK READY REASON MESSAGE
+  kubectl -n longhorn-system get nodes.longhorn.io -o 'go-template={{range .items}}{{$node := .metadata.name}}{{$gone := false}}
+{{- range .status.conditions}}{{if and (eq .type "Ready") (eq (print .reason) "KubernetesNodeGone")}}{{$gone = true}}{{end}}{{end}}
+{{- if not $gone}}{{range $disk, $is := .status.diskStatus}}{{range $is.conditions}}{{if eq .type "Ready"}}{{$node}} {{$disk}} {{.status}} {{or .reason "-"}} {{.message}}{{"\n"}}{{end}}{{end}}{{end}}{{end}}{{end}}'
 }

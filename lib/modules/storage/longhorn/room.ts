@@ -1,7 +1,3 @@
-import { schedulable } from '@/lib/plan/availability/holders';
-import { rainbondClaims } from '@/lib/plan/rainbond-claims';
-import type { Plan } from '@/lib/plan/schema';
-
 /** Longhorn's folder on each host. An own disk is mounted here. */
 export const dataFolder = '/var/lib/longhorn';
 
@@ -14,12 +10,6 @@ export const overProvisioningPercent = 1000;
 const reservedPercent = 30;
 export const freePercent = 25;
 
-/** GiB that the file system below `dataFolder` has to have on each host, so that Longhorn takes Rainbond's claims. */
-export function neededGib(plan: Plan, replicas: number): number {
-  const { rainbond } = plan;
-  const hosts = schedulable(plan).length;
-  if (!('sharedVolumes' in rainbond && rainbond.sharedVolumes) || hosts === 0) return 0;
-  const claimed = rainbondClaims(plan).reduce((sum, { gib }) => sum + gib, 0);
-  const share = (claimed * Math.min(replicas, hosts)) / hosts;
-  return Math.ceil(share / (((100 - reservedPercent) / 100) * (overProvisioningPercent / 100)));
-}
+/** GiB that the file system below `dataFolder` has to have, so that Longhorn takes copies of this size. */
+export const neededGib = (copiesGib: number): number =>
+  Math.ceil(copiesGib / (((100 - reservedPercent) / 100) * (overProvisioningPercent / 100)));

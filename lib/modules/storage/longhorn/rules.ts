@@ -2,9 +2,10 @@ import { z } from 'zod';
 import { hostId, schedulable } from '@/lib/plan/availability/holders';
 import { filesystemOf } from '@/lib/plan/filesystem-of';
 import { fix } from '@/lib/plan/fixes/fix';
+import { volumeDiskGib } from '@/lib/plan/host-share';
 import { type Found, rule } from '@/lib/plan/rule';
 import { onExistingCluster } from '../../of-plan';
-import { dataFolder, freePercent, neededGib } from './room';
+import { dataFolder, freePercent } from './room';
 
 /** How many copies Longhorn keeps of each volume. */
 export const setLonghornReplicas = fix(
@@ -41,7 +42,7 @@ export const planStorageLonghorn = rule('plan.storage.longhorn', 'storage', ({ p
 export const planStorageRoom = rule('plan.storage.room', 'storage', ({ plan, facts }) => {
   const { storage } = plan;
   if (storage.kind !== 'longhorn') return [];
-  const needed = neededGib(plan, storage.replicas);
+  const needed = volumeDiskGib(plan);
   const holders = schedulable(plan);
   return plan.hosts.flatMap((host, index): Found[] => {
     const known = facts[host.name];

@@ -1,14 +1,42 @@
 import { type Judge, say, unknown } from '@/lib/cluster/now/say';
 import { current } from '@/lib/cluster/reading';
+import { longhornNamespace } from './manifests';
 
-/** Of the hosts with volumes: while one is out, some volumes have a copy less. */
-const status: Judge = ({ readings: { objects } }) => {
+type Volume = {
+  metadata: { name: string };
+  status?: { robustness?: string; kubernetesStatus?: { namespace?: string; pvcName?: string } };
+};
+
+/** Volumes without any copy, else those with too few, by their claims. Of one that no pod mounts Longhorn doesn't tell. */
+export const askVolumes: NonNullable<Judge['ask']> = async (api, signal) => {
+  const path = `/apis/longhorn.io/v1beta2/namespaces/${longhornNamespace}/volumes`;
+  const { items } = await api.get<{ items: Volume[] }>(path, { signal });
+  const those = (robustness: string) =>
+    items
+      .filter(({ status }) => status?.robustness === robustness)
+      .map(({ metadata, status }) => {
+        const { namespace, pvcName } = status?.kubernetesStatus ?? {};
+        return pvcName ? `${namespace}/${pvcName}` : metadata.name;
+      });
+  const faulted = those('faulted');
+  const names = faulted.length > 0 ? faulted : those('degraded');
+  const found = [...names.slice(0, 5), ...(names.length > 5 ? [`+${names.length - 5}`] : [])].join(', ');
+  return { state: faulted.length > 0 ? 'down' : names.length > 0 ? 'limited' : 'up', found };
+};
+
+/** Hosts with volumes, and the volumes: a host that is back is Ready long before it has its copies again. */
+const status: Judge = ({ readings: { objects, storage } }) => {
   const id = 'storage-io';
   const seen = current(objects);
   if (!seen) return unknown(id, [objects]);
   const { ready, of } = seen.longhorn;
   if (of === 0) return say(id, [objects], 'down', 'componentMissing', { name: 'Longhorn' });
-  const state = ready === 0 ? 'down' : ready < of ? 'degraded' : 'up';
-  return say(id, [objects], state, 'longhornHosts', { ready, of });
+  const volumes = current(storage);
+  if (volumes?.state === 'down') return say(id, [storage], 'down', 'volumesFaulted', { found: volumes.found });
+  if (ready < of) return say(id, [objects], ready === 0 ? 'down' : 'degraded', 'longhornHosts', { ready, of });
+  if (!volumes) return unknown(id, [storage]);
+  if (volumes.state === 'limited') return say(id, [storage], 'degraded', 'volumesDegraded', { found: volumes.found });
+  return say(id, [objects, storage], 'up', 'longhornHosts', { ready, of });
 };
+status.ask = askVolumes;
 export default status;

@@ -13,6 +13,7 @@ import { storageProof, storageProofNamespace } from '../proof';
 import { hostSteps } from './host';
 import { classManifest, longhornNamespace, provisioner, settingsManifest } from './manifests';
 import { manifest } from './release';
+import { dataFolder } from './room';
 
 const folder = '/var/lib/slipway/storage';
 const functions = scriptFile('lib/modules/storage/longhorn/longhorn.sh');
@@ -48,12 +49,16 @@ ${made.refuse}
 kubectl apply --server-side --force-conflicts -f ${settings}
 without_replaced < ${upload.path} | kubectl apply --server-side --force-conflicts -f - >/dev/null
 kubectl -n ${longhornNamespace} annotate --overwrite daemonset longhorn-manager ${mark}=${sum} >/dev/null
-${made.make}`,
+${made.make}
+${scriptFile('lib/modules/storage/longhorn/new-disks.sh', { folder: dataFolder })}
+${waitFor}
+settled() { take_new_disks && longhorn_runs; }
+wait_for 600 Longhorn settled`,
     verify: `${state}
 ${waitFor}
-wait_for 600 Longhorn as_wanted
+wait_for 120 Longhorn as_wanted
 echo 'Longhorn runs on each node that takes pods'`,
-    deadlineSeconds: { act: 180, verify: 630 },
+    deadlineSeconds: { act: 780, verify: 150 },
     estimateSeconds: 120,
   });
 }

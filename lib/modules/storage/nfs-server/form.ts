@@ -1,5 +1,5 @@
-import { upstreamProvisioner } from '@/lib/plan/nfs-volumes';
 import type { Chosen, FormField } from '../../module';
+import { upstreamProvisioner } from '../nfs-volumes';
 
 const form: FormField<Chosen<'storage', 'nfs-server'>>[] = [
   { name: 'mode', as: 'options', of: ['single', 'primary-secondary'] },

@@ -1,11 +1,11 @@
 import { parseIpv4 } from '@/lib/plan/ipv4';
-import { copyPort } from '@/lib/plan/nfs-volumes';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import type { Step, StepFile } from '@/lib/runbook/runbook';
 import { sha256 } from '@/lib/runbook/sha256';
 import { file, filesInPlace, stampPath, step, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Chosen } from '../../module';
+import { copyPort } from '../nfs-volumes';
 import { exportLine } from './export';
 
 /** Why it is made this way: docs/decisions/013-nfs-pair.md. */

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { fix } from '@/lib/plan/fixes/fix';
-import { hasNfsPair } from '@/lib/plan/nfs-volumes';
 import { rule } from '@/lib/plan/rule';
 import { hostsWithRole } from '@/lib/plan/schema';
 import { onExistingCluster } from '../../of-plan';
+import { hasNfsPair } from '../nfs-volumes';
 
 export const oneNfsServer = fix('one-nfs-server', z.strictObject({}), ({ storage, hosts }) => {
   if (storage.kind !== 'nfs-server' || storage.mode === 'single') return false;

@@ -1,4 +1,3 @@
-import { nfsVolumesOf } from '@/lib/plan/nfs-volumes';
 import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
 import { CompileError } from '@/lib/runbook/compile-error';
 import { nfsServerPackage } from '@/lib/runbook/kubernetes/packages';
@@ -6,6 +5,7 @@ import { after } from '@/lib/runbook/milestones';
 import type { Steps } from '../../module';
 import { serversOf } from '../../of-plan';
 import { nfsVolumes } from '../external-nfs/steps';
+import { nfsVolumesOf } from '../nfs-volumes';
 import { nfsExport } from './export';
 import { copyPassword, pairSteps } from './pair';
 import { nfsService } from './service';

@@ -1,12 +1,15 @@
-import { provisionerImageOf } from '@/lib/plan/nfs-volumes';
 import { addressOfFirst } from '../../addresses';
 import type { Traits } from '../../module';
+import { copyPort, provisionerImageOf } from '../nfs-volumes';
 
 const traits: Traits<'storage', 'nfs-server'> = {
   roles: [
     { role: 'nfs-primary', hosts: 1 },
     { role: 'nfs-secondary', hosts: 0 },
   ],
+  idleRoles: ({ mode }) => (mode === 'single' ? ['nfs-secondary'] : []),
+  serverPorts: ({ mode }) => ({ use: 'nfs', ports: mode === 'single' ? [2049] : [2049, copyPort] }),
+  packages: ({ mode }) => ['nfs-client', mode === 'single' ? 'nfs-server' : 'nfs-pair'],
   storageClass: ({ storageClass }) => ({ name: storageClass, shared: true }),
   // Nodes of a cluster that exists pull it.
   images: (chosen, { kubernetes }) => (kubernetes.distribution === 'existing' ? [] : [provisionerImageOf(chosen, [])]),

@@ -1,8 +1,9 @@
+import { checks } from '@/lib/modules/lists/checks';
 import type { CompareCheck, HostCheck } from '../../check';
 import { cgroupControllers } from './cgroup';
 import { cpuAndMemoryChecks } from './cpu-and-memory';
-import { diskDeviceChecks } from './disk-devices';
 import { diskFolderChecks } from './disk-folders';
+import { rotational } from './disk-rotational';
 import { diskSpaceChecks } from './disk-space';
 import { moduleChecks } from './modules';
 import { osChecks } from './os';
@@ -19,7 +20,10 @@ export const systemChecks: (HostCheck | CompareCheck)[] = [
   ...cpuAndMemoryChecks,
   ...diskSpaceChecks,
   ...diskFolderChecks,
-  ...diskDeviceChecks,
+  rotational,
+  ...Object.values(checks.storage)
+    .flat()
+    .filter((each) => 'kind' in each),
   swapOff,
   ...securityChecks,
   cgroupControllers,

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { samplePlan } from '@/lib/plan/samples';
-import { storageSchema } from '@/lib/plan/schema';
 import type { HostCheck } from '../../check';
 import { contextOf, judged, testUnreadable } from '../testing';
 import { moduleChecks } from './modules';
@@ -105,32 +104,4 @@ test('mod.ip_vs: each scheduler is needed', () => {
   expect(judged(check, all, proxy('ipvs'))).toMatchObject({ state: 'not-run' });
 });
 
-test('mod.iscsi_tcp: concerns Longhorn, whose volumes need it', () => {
-  const check = checkOf('mod.iscsi_tcp');
-  const longhorn = contextOf({
-    plan: samplePlan((plan) => {
-      plan.storage = storageSchema.parse({ kind: 'longhorn' });
-    }),
-  });
-  const [host] = longhorn.plan.hosts;
-  if (!host) throw new Error('the plan has no host');
-  expect([contextOf(), longhorn].map((context) => check.appliesTo(context, host))).toEqual([false, true]);
-  expect(judged(check, 'iscsi_tcp loadable\n', longhorn)).toMatchObject({ state: 'passed' });
-  expect(judged(check, 'iscsi_tcp absent\n', longhorn)).toMatchObject({ severity: 'block' });
-});
-
-const withCeph = (mounter: string) =>
-  contextOf({
-    plan: samplePlan((plan) => {
-      plan.storage = storageSchema.parse({ kind: 'ceph', mounter });
-    }),
-  });
-
-test('mod.ceph: asks for the module of the client that the plan has', () => {
-  const check = checkOf('mod.ceph');
-  const read = 'ceph absent\nfuse active\ndm_mod loadable\n';
-  expect(judged(check, read, withCeph('kernel'))).toMatchObject({ severity: 'block', values: { modules: 'ceph' } });
-  expect(judged(check, read, withCeph('fuse'))).toMatchObject({ state: 'passed' });
-});
-
-for (const check of moduleChecks) testUnreadable(check, check.id === 'mod.ceph' ? withCeph('kernel') : proxy('ipvs'));
+for (const check of moduleChecks) testUnreadable(check, proxy('ipvs'));

@@ -32,13 +32,6 @@ const matches: Part[] = [
   { module: 'xt_mark', option: 'NETFILTER_XT_MARK' },
   { module: 'xt_statistic', option: 'NETFILTER_XT_MATCH_STATISTIC' },
 ];
-const iscsi: Part = { module: 'iscsi_tcp', option: 'ISCSI_TCP' };
-const cephClients: Record<'kernel' | 'fuse', Part> = {
-  kernel: { module: 'ceph', option: 'CEPH_FS' },
-  fuse: { module: 'fuse', option: 'FUSE_FS' },
-};
-/** Rook asks for its version before it prepares any disk. */
-const deviceMapper: Part = { module: 'dm_mod', option: 'BLK_DEV_DM' };
 const ipvs: Part[] = [
   { module: 'ip_vs', option: 'IP_VS' },
   { module: 'ip_vs_rr', option: 'IP_VS_RR' },
@@ -67,6 +60,8 @@ function statesOf(stdout: string, parts: Part[]): Map<string, State> | null {
 const usable = (state: State | undefined) => state === 'active' || state === 'loadable' || state === 'builtin';
 
 type Subject = Pick<HostCheck, 'id' | 'source'> & {
+  /** Where another choice would do without it. */
+  section?: PlanSection;
   parts: (plan: Plan) => Part[];
   applies?: (plan: Plan) => boolean;
   /** Sets of parts of which one has to be there whole; the parts themselves when absent. */
@@ -75,30 +70,25 @@ type Subject = Pick<HostCheck, 'id' | 'source'> & {
 
 const partsOf = ({ oneOf, parts }: Subject, plan: Plan) => [...(oneOf?.(plan).flat() ?? []), ...parts(plan)];
 
-/** Where another choice would do without it. */
-const sections: Partial<Record<string, PlanSection>> = {
-  'mod.vxlan': 'kubernetes',
-  'mod.ip_vs': 'kubernetes',
-  'mod.iscsi_tcp': 'storage',
-  'mod.ceph': 'storage',
-};
-
-/** All parts are needed, but of `oneOf` one set will do. Ours loads what can be loaded, so that isn't a finding. */
-function moduleCheck(subject: Subject): HostCheck {
-  const { id, source, parts, applies = () => true, oneOf } = subject;
+/**
+ * All parts are needed, but of `oneOf` one set will do. Ours loads what can be loaded, so that isn't a finding.
+ *
+ * @param together those that one script looks for
+ */
+export function kernelModuleCheck(subject: Subject, together = [subject]): HostCheck {
+  const { id, source, section = 'hosts', parts, applies = () => true, oneOf } = subject;
   const all = (plan: Plan) => partsOf(subject, plan);
   return hostCheck({
     id,
-    section: sections[id] ?? 'hosts',
+    section,
     source,
     appliesTo: (context: CheckContext, host) => runsKubernetes(context, host) && applies(context.plan),
     byHand: ({ plan }) =>
       all(plan)
         .map(({ module }) => `modprobe -n -v ${module}`)
         .join('\n'),
-    // One script looks for all checks.
     script: ({ plan }) => {
-      const asked = subjects.flatMap((each) => partsOf(each, plan));
+      const asked = together.flatMap((each) => partsOf(each, plan));
       const words = asked.map(({ module, option }) => `${module}:${option}`);
       return checkScript('system/modules.sh', { parts: words.join(' ') });
     },
@@ -155,28 +145,18 @@ const subjects: Subject[] = [
   },
   {
     id: 'mod.vxlan',
+    section: 'kubernetes',
     source: 'flannel backend vxlan',
     parts: () => [vxlan],
     applies: installsNetwork,
   },
   {
     id: 'mod.ip_vs',
+    section: 'kubernetes',
     source: 'kube-proxy mode ipvs',
     parts: () => ipvs,
     applies: (plan) => proxyMode(plan) === 'ipvs',
   },
-  {
-    id: 'mod.iscsi_tcp',
-    source: 'Longhorn “Installation requirements”: volumes are iSCSI disks',
-    parts: () => [iscsi],
-    applies: ({ storage }) => storage.kind === 'longhorn',
-  },
-  {
-    id: 'mod.ceph',
-    source: 'Rook “Prerequisites”: CephFS',
-    parts: ({ storage }) => [cephClients[storage.kind === 'ceph' ? storage.mounter : 'kernel'], deviceMapper],
-    applies: ({ storage }) => storage.kind === 'ceph',
-  },
 ];
 
-export const moduleChecks = subjects.map(moduleCheck);
+export const moduleChecks = subjects.map((each) => kernelModuleCheck(each, subjects));

@@ -1,5 +1,6 @@
-import { type Tool, toolsOfStep } from '@/lib/plan/host-packages';
-import type { Plan, PlanHost } from '@/lib/plan/schema';
+import { nfsVolumesOf } from '@/lib/modules/storage/nfs-volumes';
+import { type Tool, toolsOfInstall, toolsOfStep } from '@/lib/plan/host-packages';
+import type { PlanHost } from '@/lib/plan/schema';
 import { hasPackage, packageFiles } from '@/lib/runbook/bundled-packages';
 import { type OsTable, osTableOf } from '@/lib/runbook/os-family';
 import { quoteAll } from '@/lib/text/quote';
@@ -112,14 +113,13 @@ const present = hostCheck({
 
 /** `mount.nfs` comes with the client; locks of version 3 are rpc.statd's, which registers with rpcbind. */
 function nfsTools({ plan }: CheckContext): string[] {
-  const version3 = plan.storage.kind === 'external-nfs' && plan.storage.version === '3';
+  const version3 = nfsVolumesOf(plan)?.version === '3';
   return ['mount.nfs', ...(version3 ? ['rpcbind', 'rpc.statd'] : [])];
 }
 
 type Client = {
   id: string;
   source: string;
-  storage: readonly Plan['storage']['kind'][];
   tools(context: CheckContext): string[];
   /** The program whose package has all of them. */
   main: Tool;
@@ -127,13 +127,13 @@ type Client = {
 };
 
 /** What mounts volumes, which the install brings. */
-const client = ({ id, source, storage, tools, main, packages }: Client) =>
+const client = ({ id, source, tools, main, packages }: Client) =>
   hostCheck({
     id,
     section: 'storage',
     source,
     appliesTo: (context: CheckContext, host) =>
-      storage.includes(context.plan.storage.kind) && runsKubernetes(context, host),
+      toolsOfInstall(context.plan, false).includes(main) && runsKubernetes(context, host),
     byHand: (context) => byHand(tools(context)),
     script: (context) => script(tools(context)),
     judge: (reading, context, host) => {
@@ -161,7 +161,6 @@ const client = ({ id, source, storage, tools, main, packages }: Client) =>
 const nfs = client({
   id: 'tools.nfs',
   source: 'Kubernetes “Volumes: nfs”; mount.nfs(8)',
-  storage: ['external-nfs', 'nfs-server', 'longhorn'],
   tools: nfsTools,
   main: 'mount.nfs',
   packages: { debian: ['nfs-common', 'rpcbind'], rhel: ['nfs-utils', 'rpcbind'] },
@@ -170,7 +169,6 @@ const nfs = client({
 const iscsi = client({
   id: 'tools.iscsi',
   source: 'Longhorn “Installation requirements”: open-iscsi',
-  storage: ['longhorn'],
   tools: () => ['iscsiadm'],
   main: 'iscsiadm',
   packages: { debian: ['open-iscsi'], rhel: ['iscsi-initiator-utils'] },

@@ -1,4 +1,5 @@
-import type { ProbeCheck, ServiceKind } from '../../check';
+import type { ServiceKind } from '@/lib/modules/module';
+import type { ProbeCheck } from '../../check';
 
 /** One check of a service; what all of a service's checks share is given once. */
 export const checksOf =

@@ -1,7 +1,7 @@
-import { cidrOrNull } from './cidr';
-import { formatIpv4 } from './ipv4';
-import { imageName } from './rainbond-images';
-import { hostsWithRole, internalAddressOf, type Plan } from './schema';
+import { cidrOrNull } from '@/lib/plan/cidr';
+import { formatIpv4 } from '@/lib/plan/ipv4';
+import { imageName } from '@/lib/plan/rainbond-images';
+import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 
 /** An NFS export, and the class of the volumes that are made on it. */
 export type NfsVolumes = Pick<

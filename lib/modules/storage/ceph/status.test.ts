@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { askCeph } from './ask-ceph';
+import { askCeph } from './status';
 
 const ask = (ceph: object, ageMs = 0) => {
   const status = { ceph: { lastChecked: new Date(Date.now() - ageMs).toISOString(), ...ceph } };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { buildPlan } from '@/lib/plan/testing/build-plan';
 import { nfsVolumesOf, provisionerImageOf, upstreamProvisioner } from './nfs-volumes';
-import { buildPlan } from './testing/build-plan';
 
 const nfs = (provisionerImage = '') => ({ provisionerImage });
 const bundled = 'registry.corp.example/mirror/nfs-subdir-external-provisioner:v4.0.18';

@@ -4,14 +4,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { labWanted } from '@/lib/hosts/lab-target';
+import { empty } from '@/lib/modules/storage/ceph/checks';
 import { closeLab, labSh, outcomeOnLab } from '../../lab';
 import { during, faked } from '../testing-lab';
-import { diskDeviceChecks } from './disk-devices';
+import { rotational } from './disk-rotational';
 
-const [rotational, empty] = diskDeviceChecks;
-
-describe.runIf(labWanted && rotational && empty)('a lab host', { timeout: 60_000 }, () => {
-  if (!rotational || !empty) return;
+describe.runIf(labWanted)('a lab host', { timeout: 60_000 }, () => {
   afterAll(closeLab);
 
   test('disk.rotational: faked reading: the disk below /var/lib that says 1 warns, with 0 it passes', async () => {

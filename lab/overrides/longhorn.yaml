@@ -1,0 +1,49 @@
+# Only because virtual machines are emulated: Longhorn's probes would time out, and three of each helper would take all of their processors.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: lab-patient-probes}
+spec:
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: longhorn-system}}
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >
+        object.spec.containers.transformList(at, each, has(each.livenessProbe), JSONPatch{op: "remove", path: "/spec/containers/%d/livenessProbe".format([at])})
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >
+        object.spec.containers.transformList(at, each, has(each.startupProbe), JSONPatch{op: "remove", path: "/spec/containers/%d/startupProbe".format([at])})
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >
+        object.spec.containers.transformList(at, each, has(each.readinessProbe), JSONPatch{op: "add", path: "/spec/containers/%d/readinessProbe/timeoutSeconds".format([at]), value: 120})
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >
+        object.spec.containers.transformList(at, each, has(each.readinessProbe), JSONPatch{op: "add", path: "/spec/containers/%d/readinessProbe/periodSeconds".format([at]), value: 30})
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: lab-patient-probes}
+spec: {policyName: lab-patient-probes}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: lab-one-of-each}
+spec:
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [deployments]}]
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: longhorn-system}}
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: '[JSONPatch{op: "add", path: "/spec/replicas", value: object.metadata.name == "longhorn-ui" ? 0 : 1}]'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: lab-one-of-each}
+spec: {policyName: lab-one-of-each}

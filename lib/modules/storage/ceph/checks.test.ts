@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { samplePlan } from '@/lib/plan/samples';
+import { storageSchema } from '@/lib/plan/schema';
+import { contextOf, judged, testUnreadable } from '@/lib/preflight/checks/testing';
+import { client, empty } from './checks';
+
+const gib = 2 ** 30;
+const listed = (content: string, bytes: number) =>
+  `sda ${100 * gib} used /dev/sda\nsdb ${bytes} ${content} /dev/sdb\nlisted\n`;
+
+test('block.empty: a raw disk of exactly 10 GiB passes, one byte less blocks', () => {
+  expect(judged(empty, listed('empty', 10 * gib))).toMatchObject({
+    state: 'passed',
+    values: { count: 1, devices: '/dev/sdb' },
+  });
+  expect(judged(empty, listed('empty', 10 * gib - 1))).toMatchObject({
+    severity: 'block',
+    values: { count: 0, devices: '' },
+    evidence: expect.stringContaining('/dev/sdb'),
+  });
+});
+
+test('block.empty: a disk that the cluster’s own Ceph has passes, one with anything else does not', () => {
+  expect(judged(empty, listed('ceph', 20 * gib))).toMatchObject({ state: 'passed' });
+  expect(judged(empty, listed('used', 20 * gib))).toMatchObject({ state: 'finding', values: { count: 0 } });
+});
+
+test('block.empty: concerns hosts that carry Ceph', () => {
+  const plan = samplePlan((each) => {
+    each.storage = storageSchema.parse({ kind: 'ceph' });
+    each.hosts[1]?.roles.push('ceph');
+  });
+  expect(plan.hosts.map((host) => empty.appliesTo(contextOf({ plan }), host))).toEqual([false, true, false]);
+});
+
+const withCeph = (mounter: string) =>
+  contextOf({
+    plan: samplePlan((plan) => {
+      plan.storage = storageSchema.parse({ kind: 'ceph', mounter });
+    }),
+  });
+
+test('mod.ceph: asks for the module of the client that the plan has', () => {
+  const read = 'ceph absent\nfuse active\ndm_mod loadable\n';
+  expect(judged(client, read, withCeph('kernel'))).toMatchObject({ severity: 'block', values: { modules: 'ceph' } });
+  expect(judged(client, read, withCeph('fuse'))).toMatchObject({ state: 'passed' });
+});
+
+testUnreadable(empty);
+testUnreadable(client, withCeph('kernel'));

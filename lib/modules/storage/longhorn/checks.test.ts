@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { samplePlan } from '@/lib/plan/samples';
+import { storageSchema } from '@/lib/plan/schema';
+import { contextOf, judged, testUnreadable } from '@/lib/preflight/checks/testing';
+import { iscsi, multipath } from './checks';
+
+test('disk.multipath: with Longhorn it is told of a multipathd that runs', () => {
+  const plan = samplePlan((plan) => {
+    plan.storage = storageSchema.parse({ kind: 'longhorn' });
+  });
+  const [host] = plan.hosts;
+  if (!host) throw new Error('the plan has no host');
+  expect([contextOf(), contextOf({ plan })].map((context) => multipath.appliesTo(context, host))).toEqual([
+    false,
+    true,
+  ]);
+  expect(judged(multipath, 'inactive\n')).toMatchObject({ state: 'passed' });
+  expect(judged(multipath, 'active\n')).toMatchObject({ severity: 'info' });
+});
+
+test('mod.iscsi_tcp: concerns Longhorn, whose volumes need it', () => {
+  const longhorn = contextOf({
+    plan: samplePlan((plan) => {
+      plan.storage = storageSchema.parse({ kind: 'longhorn' });
+    }),
+  });
+  const [host] = longhorn.plan.hosts;
+  if (!host) throw new Error('the plan has no host');
+  expect([contextOf(), longhorn].map((context) => iscsi.appliesTo(context, host))).toEqual([false, true]);
+  expect(judged(iscsi, 'iscsi_tcp loadable\n', longhorn)).toMatchObject({ state: 'passed' });
+  expect(judged(iscsi, 'iscsi_tcp absent\n', longhorn)).toMatchObject({ severity: 'block' });
+});
+
+for (const check of [iscsi, multipath]) testUnreadable(check);

@@ -1,0 +1,29 @@
+import { type CheckContext, finding, passed, unreadable } from '@/lib/preflight/check';
+import { runsKubernetes } from '@/lib/preflight/checks/applies';
+import { hostCheck } from '@/lib/preflight/checks/system/host-check';
+import { kernelModuleCheck } from '@/lib/preflight/checks/system/modules';
+
+/** multipathd takes Longhorn's volumes for its own, and pods can't mount them then. The install tells it which to leave alone. */
+export const multipath = hostCheck({
+  id: 'disk.multipath',
+  section: 'storage',
+  source: 'Longhorn “Troubleshooting: volume with multipath”',
+  appliesTo: (context: CheckContext, host) => context.plan.storage.kind === 'longhorn' && runsKubernetes(context, host),
+  byHand: () => 'systemctl is-active multipathd',
+  script: () => 'systemctl is-active multipathd.service || true',
+  judge: (reading) => {
+    const state = reading.stdout.trim();
+    if (state === 'active') return finding('info', { state });
+    return /^[a-z]+$/.test(state) ? passed({ state }) : unreadable(reading);
+  },
+});
+
+export const iscsi = kernelModuleCheck({
+  id: 'mod.iscsi_tcp',
+  section: 'storage',
+  source: 'Longhorn “Installation requirements”: volumes are iSCSI disks',
+  parts: () => [{ module: 'iscsi_tcp', option: 'ISCSI_TCP' }],
+  applies: ({ storage }) => storage.kind === 'longhorn',
+});
+
+export default [multipath, iscsi];

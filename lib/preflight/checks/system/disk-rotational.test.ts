@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { samplePlan } from '@/lib/plan/samples';
+import { contextOf, judged, testUnreadable } from '../testing';
+import { rotational } from './disk-rotational';
+
+test('disk.rotational: an SSD passes, a rotating disk warns', () => {
+  expect(judged(rotational, 'rotational 0 nvme0n1\n')).toMatchObject({
+    state: 'passed',
+    values: { device: 'nvme0n1' },
+  });
+  expect(judged(rotational, 'rotational 1 sda\n')).toMatchObject({
+    severity: 'warn',
+    values: { device: 'sda', use: 'etcd', path: '/var/lib/etcd' },
+  });
+});
+
+test('disk.rotational: a file system without a device is not run', () => {
+  expect(judged(rotational, 'unknown tmpfs\n')).toMatchObject({ state: 'not-run', reason: 'unsupported' });
+});
+
+test('disk.rotational: concerns hosts of etcd and builds', () => {
+  const plan = samplePlan();
+  const [host] = plan.hosts;
+  if (!host) throw new Error('the plan has no host');
+  const applies = (...roles: typeof host.roles) => rotational.appliesTo(contextOf({ plan }), { ...host, roles });
+  expect([applies('worker'), applies('worker', 'etcd'), applies('build')]).toEqual([false, true, true]);
+});
+
+testUnreadable(rotational);
