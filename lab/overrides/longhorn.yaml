@@ -1,4 +1,4 @@
-# Only because virtual machines are emulated: Longhorn's probes would time out, and three of each helper would take all of their processors.
+# Only because virtual machines are emulated: Longhorn's probes and leases would time out, and three of each helper would take all of their processors.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata: {name: lab-patient-probes}
@@ -24,6 +24,10 @@ spec:
     jsonPatch:
       expression: >
         object.spec.containers.transformList(at, each, has(each.readinessProbe), JSONPatch{op: "add", path: "/spec/containers/%d/readinessProbe/periodSeconds".format([at]), value: 30})
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >
+        object.spec.containers.transformList(at, each, has(each.readinessProbe), JSONPatch{op: "add", path: "/spec/containers/%d/readinessProbe/failureThreshold".format([at]), value: 20})
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
@@ -47,3 +51,21 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
 metadata: {name: lab-one-of-each}
 spec: {policyName: lab-one-of-each}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: lab-long-leases}
+spec:
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules: [{apiGroups: [coordination.k8s.io], apiVersions: [v1], operations: [CREATE], resources: [leases]}]
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: longhorn-system}}
+  matchConditions: [{name: of-a-volume, expression: 'object.metadata.name.startsWith("pvc-")'}]
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch: {expression: '[JSONPatch{op: "add", path: "/spec/leaseDurationSeconds", value: 35}]'}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: lab-long-leases}
+spec: {policyName: lab-long-leases}

@@ -57,6 +57,9 @@ make_vm_disk() { # NODE VM-BASE
   echo "$2" > "$h/vm"
   rm -rf "${h:?}/root/usr"
   cp -a "$2/root/usr" "$h/root/usr"
+  # After each switch between processes QEMU looks up its translations anew: this leaves fewer than half of them.
+  printf 'w /sys/kernel/debug/sched/%s - - - - %s\n' features NO_WAKEUP_PREEMPTION min_granularity_ns 20000000 latency_ns 100000000 preempt none \
+    > "$h/root/etc/tmpfiles.d/lab.conf"
   mke2fs -q -t ext4 -T largefile -N 400000 -d "$h/root" "$h/disk.new" 80G > /dev/null
   rm -rf "${h:?}/root/usr"
   mv "$h/disk.new" "$h/disk"
