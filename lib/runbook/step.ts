@@ -77,6 +77,7 @@ export function stampOf(
  * in the error.
  */
 export const waitFor = scriptFile('lib/runbook/wait-for.sh');
+export const lastWarning = scriptFile('lib/runbook/last-warning.sh');
 
 /**
  * bash for a verify, after an act that has waited for the same. A cluster goes on working between the two, such as an operator that begins to replace pods:

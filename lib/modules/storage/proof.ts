@@ -2,7 +2,7 @@ import { probeImage } from '@/lib/runbook/probe-image';
 import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import type { Step } from '@/lib/runbook/runbook';
 import type { ServiceTarget } from '@/lib/runbook/service-target';
-import { file, waitFor } from '@/lib/runbook/step';
+import { file, lastWarning, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { storageNamespace } from './names';
 
@@ -28,7 +28,7 @@ spec:
   resources: {requests: {storage: 1Mi}}
 `;
 
-/** A pod on @NODE@, of @IMAGE@, that does @DO@ with the claim's volume, and ends. */
+/** A pod on @NODE@, of @IMAGE@, that does @DO@ with the claim's volume. Then it is Running, and keeps the volume mounted. */
 const pod = `apiVersion: v1
 kind: Pod
 metadata:
@@ -37,13 +37,20 @@ metadata:
 spec:
   nodeName: @NODE@
   restartPolicy: Never
-  terminationGracePeriodSeconds: 0
+  terminationGracePeriodSeconds: 1
   automountServiceAccountToken: false
-  containers:
+  initContainers:
   - name: proof
     image: "@IMAGE@"
     imagePullPolicy: IfNotPresent
     command: [/bin/sh, -c, "@DO@"]
+    volumeMounts:
+    - {name: data, mountPath: /data}
+  containers:
+  - name: mounted
+    image: "@IMAGE@"
+    imagePullPolicy: IfNotPresent
+    command: [/bin/sh, -c, "sleep 3600"]
     volumeMounts:
     - {name: data, mountPath: /data}
   volumes:
@@ -51,8 +58,8 @@ spec:
 `;
 
 /**
- * A StorageClass by use: a claim is bound, a pod on one node writes into its volume, and pods on every other node read what it wrote.
- * All of it is removed; for which nodes and which class that was proved is kept.
+ * A StorageClass by use: a claim is bound, a pod on one node writes into its volume, and pods on every other node read what it wrote while it
+ * has the volume mounted. All of it is removed; for which nodes and which class that was proved is kept.
  *
  * @param needs steps that make the class
  * @param source a word for where its volumes are, when the class itself doesn't say it
@@ -83,29 +90,29 @@ image=$(probe_image ${quote(target.probeImage)})
 remove() { kubectl delete namespace ${namespace} --ignore-not-found --wait="$1" >/dev/null; }
 trap 'remove false || true' EXIT
 remove true
-warning() { kubectl -n ${namespace} get events --field-selector type=Warning -o 'jsonpath={.items[-1:].message}' | tr '\\n' ' '; }
+${lastWarning}
 bound() {
   local phase
   phase=$(kubectl -n ${namespace} get persistentvolumeclaim proof -o 'jsonpath={.status.phase}') || return 1
-  [ "$phase" = Bound ] || { echo "the claim is $phase $(warning)"; return 1; }
+  [ "$phase" = Bound ] || { echo "the claim is $phase $(last_warning ${namespace})"; return 1; }
 }
-ended() { # POD: on which node, and how far it is
+done_in() { # POD: on which node, and how far it is
   local phase
   phase=$(kubectl -n ${namespace} get pod "$1" -o 'jsonpath={.status.phase}') || return 1
-  [ "$phase" != Failed ] || { echo "pod $1 failed: $(kubectl -n ${namespace} logs "$1" 2>&1 | tail -n 1)"; return 1; }
-  [ "$phase" = Succeeded ] || { echo "pod $1 is $phase $(warning)"; return 1; }
+  [ "$phase" != Failed ] || { echo "pod $1 failed: $(kubectl -n ${namespace} logs "$1" -c proof 2>&1 | tail -n 1)"; return 1; }
+  [ "$phase" = Running ] || { echo "pod $1 is $phase $(last_warning ${namespace})"; return 1; }
 }
 start() { # POD NODE WHAT: without & and |, which sed would take for its own
   sed -e "s|@NAME@|$1|" -e "s|@NODE@|$2|" -e "s|@IMAGE@|$image|" -e "s|@DO@|$3|" ${folder}/pod.yaml | kubectl apply -f - >/dev/null
 }
 kubectl apply -f ${folder}/claim.yaml >/dev/null
-wait_for 120 'a claim of StorageClass ${storageClass}' bound
+wait_for 300 'a claim of StorageClass ${storageClass}' bound
 # pods with nodeName ask no scheduler: only nodes that take pods
 nodes=$(kubectl get nodes -o 'go-template={{range .items}}{{$n := .metadata.name}}{{$free := not .spec.unschedulable}}{{range .spec.taints}}{{if ne .effect "PreferNoSchedule"}}{{$free = false}}{{end}}{{end}}{{if $free}}{{$n}}{{"\\n"}}{{end}}{{end}}')
 writer=$(awk 'NR == 1' <<< "$nodes")
 [ -n "$writer" ] || { echo 'Found no node that takes pods' >&2; exit 1; }
 start writer "$writer" 'set -e; echo ${word} > /data/proof; sync'
-wait_for 300 "a pod on $writer that writes" ended writer
+wait_for 300 "a pod on $writer that writes" done_in writer
 readers=$(awk 'NR > 1' <<< "$nodes")
 [ -n "$readers" ] || { echo "There is one node: it reads what it wrote"; readers=$writer; }
 count=0
@@ -116,7 +123,7 @@ done <<< "$readers"
 count=0
 while read -r node; do
   count=$((count + 1))
-  wait_for 300 "a pod on $node that reads" ended "reader-$count" </dev/null
+  wait_for 300 "a pod on $node that reads" done_in "reader-$count" </dev/null
   echo "written on $writer, read on $node"
 done <<< "$readers"
 kubectl -n ${storageNamespace} create configmap slipway-storage-proved --from-literal=key="$(proof_key)" --dry-run=client -o yaml | kubectl apply -f - >/dev/null

@@ -3,6 +3,7 @@
 # ConfigMap that says for which nodes this was proved, so that the next run need not do it again.
 : "${domain?of the cluster}"
 : "${count?of the nodes}"
+. lib/runbook/last-warning.sh
 . lib/runbook/wait-for.sh
 . lib/runbook/kubernetes/network-proof.sh
 
@@ -15,7 +16,7 @@ probes_run() {
   local found
   found=$(kubectl -n slipway-verify get pods -o 'jsonpath={range .items[*]}{.spec.nodeName}={.status.containerStatuses[0].ready} {end}') || return 1
   [ "$(printf %s "$found" | tr ' ' '\n' | grep -c '=true$')" -ge "$count" ] || {
-    echo "probes: $found $(kubectl -n slipway-verify get events --field-selector type=Warning -o 'jsonpath={.items[-1:].message}' | tr '\n' ' ')"
+    echo "probes: $found $(last_warning slipway-verify)"
     return 1
   }
 }

@@ -2,7 +2,7 @@ import { lineOf } from '@/lib/modules/of-plan';
 import { quote } from '@/lib/text/quote';
 import { probeImage } from '../probe-image';
 import type { Step } from '../runbook';
-import { file, waitFor } from '../step';
+import { file, lastWarning, waitFor } from '../step';
 import { clusterStep } from './cluster-step';
 import { httpAsk } from './entry-proof';
 import { namespace, proofNamespace } from './names';
@@ -101,10 +101,11 @@ suffix=\${suffix:-${target.entryAddress}.nip.io}
 name=slipway-proof.$suffix
 image=$(probe_image ${quote(target.probeImage)})
 sed -e "s/@SUFFIX@/$suffix/" -e "s|@IMAGE@|$image|" ${path} | kubectl apply -f -
+${lastWarning}
 runs() {
   local ready
   ready=$(kubectl -n ${proofNamespace} get deployment slipway-proof -o 'jsonpath={.status.readyReplicas}') || return 1
-  [ "\${ready:-0}" -ge 1 ] || { echo "the test application does not run yet $(kubectl -n ${proofNamespace} get events --field-selector type=Warning -o 'jsonpath={.items[-1:].message}' | tr '\\n' ' ')"; return 1; }
+  [ "\${ready:-0}" -ge 1 ] || { echo "the test application does not run yet $(last_warning ${proofNamespace})"; return 1; }
 }
 reached() {
   local said

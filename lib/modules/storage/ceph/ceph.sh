@@ -2,11 +2,12 @@
 # Functions of bash that ask for Ceph, by kubectl. An OSD is the daemon of one disk.
 : "${wanted?HOST=COUNT of disks for each host, with blanks between}"
 : "${stopping?health checks that mean that writes wait, with | between}"
+. lib/runbook/last-warning.sh
 
 rook() { kubectl -n rook-ceph "$@"; }
 ceph() { rook exec deployment/rook-ceph-operator -- ceph --conf /var/lib/rook/rook-ceph/rook-ceph.config --connect-timeout 20 "$@" < /dev/null; }
 # Why a pod isn't there; a probe that fails while it starts says nothing.
-trouble() { rook get events --field-selector type=Warning,reason!=Unhealthy -o 'jsonpath={.items[-1:].message}' | tr '\n' ' '; }
+trouble() { last_warning rook-ceph 'reason!=Unhealthy'; }
 
 ceph_runs() {
   local pods each host count app found seen ready of

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Functions of bash that bring Rook onto the cluster and ask for it, by kubectl.
 : "${loop?true where a disk is a loop device, else false}"
+. lib/runbook/last-warning.sh
 
 as_planned() { # upstream's operator.yaml on standard input, without its drivers
   awk -v loop="$loop" 'function end() {
@@ -17,7 +18,7 @@ rook_runs() {
   for name in rook-ceph-operator ceph-csi-controller-manager; do
     ready=$(kubectl -n rook-ceph get deployment "$name" --ignore-not-found -o 'jsonpath={.status.readyReplicas}') || return 1
     [ "${ready:-0}" != 0 ] || {
-      echo "$name does not run $(kubectl -n rook-ceph get events --field-selector type=Warning -o 'jsonpath={.items[-1:].message}' | tr '\n' ' ')"
+      echo "$name does not run $(last_warning rook-ceph)"
       return 1
     }
   done

@@ -1,7 +1,7 @@
 import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import type { Step } from '@/lib/runbook/runbook';
 import type { ServiceTarget } from '@/lib/runbook/service-target';
-import { file, waitFor } from '@/lib/runbook/step';
+import { file, lastWarning, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { madeClass, mark } from '../made-class';
 import { storageNamespace as namespace } from '../names';
@@ -28,6 +28,7 @@ export function nfsProvisioner(target: ServiceTarget, storage: NfsVolumes, image
   const name = quote(storageClass);
   const made = madeClass(storageClass, provisionerName, classFile);
   const state = `${made.state}
+${lastWarning}
 runs() {
   local sum ready
   class_is || return 1
@@ -35,7 +36,7 @@ runs() {
   [ "$sum" = @{sha256:${manifests}} ] || { echo 'the provisioner is not there, or of another manifest'; return 1; }
   ready=$(kubectl -n ${namespace} get deployment ${deploymentName} -o 'jsonpath={.status.updatedReplicas} {.status.availableReplicas}') || return 1
   [ "$ready" = '${provisionerReplicas} ${provisionerReplicas}' ] || {
-    echo "the provisioner runs \${ready#* } of ${provisionerReplicas} times $(kubectl -n ${namespace} get events --field-selector type=Warning -o 'jsonpath={.items[-1:].message}' | tr '\\n' ' ')"
+    echo "the provisioner runs \${ready#* } of ${provisionerReplicas} times $(last_warning ${namespace})"
     return 1
   }
 }`;

@@ -188,6 +188,9 @@ test('a pod of the proof is what its step says, quoted as YAML reads it', () => 
     spec: {
       nodeName: 'worker-1',
       containers: [
+        { command: ['/bin/sh', '-c', 'sleep 3600'], image: 'lab/busybox:1.35', volumeMounts: [{ name: 'data' }] },
+      ],
+      initContainers: [
         {
           command: ['/bin/sh', '-c', 'set -e; echo slipway-storage-proof > /data/proof; sync'],
           image: 'lab/busybox:1.35',

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Functions of bash that bring Longhorn onto the cluster and ask for it, by kubectl.
+. lib/runbook/last-warning.sh
 without_replaced() { # upstream's manifest on standard input, without the two ConfigMaps that the plan has its own of
   awk 'function end() {
       if (text !~ /\n  name: longhorn-(default-setting|storageclass)\n/) printf "%s---\n", text
@@ -16,7 +17,7 @@ longhorn_runs() {
     seen=$(kubectl -n longhorn-system get daemonset "$name" --ignore-not-found -o 'jsonpath={.status.numberReady} {.status.updatedNumberScheduled} {.status.desiredNumberScheduled}') || return 1
     read -r ready updated of <<< "$seen"
     [ "${of:-0}" != 0 ] && [ "$ready $updated" = "$of $of" ] || {
-      echo "$name runs on ${ready:-0} of ${of:-0} nodes $(kubectl -n longhorn-system get events --field-selector type=Warning -o 'jsonpath={.items[-1:].message}' | tr '\n' ' ')"
+      echo "$name runs on ${ready:-0} of ${of:-0} nodes $(last_warning longhorn-system)"
       return 1
     }
   done
