@@ -6,7 +6,7 @@ import { diskProblem, leastGib } from '@/lib/modules/storage/ceph/disks';
 import { changeHosts } from '@/lib/plan/edits/change-hosts';
 import { hostsWithRole, type PlanHost, type ServiceRole } from '@/lib/plan/schema';
 import { useEditor, usePlan } from './editor-context';
-import { Quiet } from './editor-layout';
+import { CheckGroup, Quiet } from './editor-layout';
 import { FieldFindings } from './plan-field';
 import { findingsAt } from './section-status';
 
@@ -49,10 +49,7 @@ function DisksOfHost({ host, index }: { host: PlanHost; index: number }) {
       }),
     );
   return (
-    <fieldset data-path={field} style={{ border: 0, margin: 0, padding: 0, minWidth: 0 }}>
-      <legend style={{ fontSize: 12, fontWeight: 500, color: 'var(--ink2)', marginBottom: 5 }}>
-        {t('of', { host: host.name || `#${index + 1}` })}
-      </legend>
+    <CheckGroup path={field} legend={t('of', { host: host.name || `#${index + 1}` })}>
       {seen?.map((disk) => {
         const checked = disk.paths.some((path) => chosen.includes(path));
         const problem = diskProblem(disk);
@@ -84,6 +81,6 @@ function DisksOfHost({ host, index }: { host: PlanHost; index: number }) {
       ))}
       {!seen?.length && <Quiet>{t(seen ? 'none' : 'unread')}</Quiet>}
       <FieldFindings findings={findingsAt(findings, field)} />
-    </fieldset>
+    </CheckGroup>
   );
 }

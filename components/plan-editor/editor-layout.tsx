@@ -1,5 +1,6 @@
 'use client';
 import { styled } from '@mui/material/styles';
+import type { ReactNode } from 'react';
 
 export const EditorColumns = styled('main')({ flex: 1, display: 'flex', minHeight: 0 });
 
@@ -50,3 +51,13 @@ export const TwoFields = styled('div')({
 });
 
 export const Quiet = styled('p')({ margin: 0, color: 'var(--ink3)', fontSize: 12, lineHeight: '18px' });
+
+/** Check boxes under one label. */
+export function CheckGroup({ legend, path, children }: { legend: string; path?: string; children: ReactNode }) {
+  return (
+    <fieldset data-path={path} style={{ border: 0, margin: 0, padding: 0, minWidth: 0 }}>
+      <legend style={{ fontSize: 12, fontWeight: 500, color: 'var(--ink2)', marginBottom: 5 }}>{legend}</legend>
+      {children}
+    </fieldset>
+  );
+}

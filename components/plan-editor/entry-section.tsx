@@ -1,14 +1,14 @@
 'use client';
 import { useTranslations } from 'next-intl';
 import { choices, type EntrySlot } from '@/lib/modules/choices';
-import { type Entry, isOutside, isVirtual } from '@/lib/modules/entry/of-plan';
+import type { Entry } from '@/lib/modules/entry/of-plan';
 import { onExistingCluster } from '@/lib/modules/of-plan';
 import { newEntry } from '@/lib/plan/edits/services';
 import type { Plan } from '@/lib/plan/schema';
 import { useEditor, usePlan } from './editor-context';
 import { Quiet } from './editor-layout';
-import { BalancerFields, VipFields } from './entry-fields';
 import { LossChoices } from './loss-choices';
+import { ModuleForm } from './module-form';
 import { useChoice } from './use-choice';
 
 /** Step 2: where clients of the Kubernetes API go, and where clients of applications go. */
@@ -33,7 +33,6 @@ function EntryChoice({ slot }: { slot: EntrySlot }) {
   const chosen: Entry = plan.entry[field];
   const { of, leave } = useChoice(chosen, (kind) => newEntry(plan, slot, kind)[field] as Entry);
   const withEntry = (now: Plan, next: Entry): Plan => ({ ...now, entry: { ...now.entry, [field]: next } });
-  const set = (next: Entry, typed: string) => edit((now) => withEntry(now, next), typed);
   // It can only be shared once there is one.
   const kinds = choices[slot].filter(
     (kind) => kind !== 'application-entry' || plan.entry.application.kind !== 'none' || chosen.kind === kind,
@@ -46,7 +45,8 @@ function EntryChoice({ slot }: { slot: EntrySlot }) {
         capability={field === 'api' ? 'kubernetes-api' : 'application-entry'}
         onChange={(kind) => {
           leave();
-          set(of(kind), '');
+          const next = of(kind);
+          edit((now) => withEntry(now, next), '');
         }}
         choices={kinds.map((kind) => ({
           value: kind,
@@ -55,8 +55,7 @@ function EntryChoice({ slot }: { slot: EntrySlot }) {
           plan: kind === 'none' ? null : withEntry(plan, of(kind)),
         }))}
       />
-      {isVirtual(chosen) && <VipFields at={slot} value={chosen} onChange={set} />}
-      {isOutside(chosen) && <BalancerFields at={slot} value={chosen} onChange={set} />}
+      <ModuleForm section={slot} />
     </>
   );
 }

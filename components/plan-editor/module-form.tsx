@@ -4,14 +4,15 @@ import type { ReactNode } from 'react';
 import { CheckField } from '@/components/ui/check-field';
 import { Field } from '@/components/ui/field';
 import { Segmented } from '@/components/ui/segmented';
-import type { Section } from '@/lib/modules/choices';
+import type { Slot } from '@/lib/modules/choices';
 import { form } from '@/lib/modules/lists/form';
 import type { FormField } from '@/lib/modules/module';
 import { setRole } from '@/lib/plan/edits/set-role';
+import type { Plan } from '@/lib/plan/schema';
 import { CredentialSelect } from './credential-select';
 import { DiskChoice } from './disk-choice';
 import { useEditor, usePlan } from './editor-context';
-import { TwoFields } from './editor-layout';
+import { CheckGroup, Quiet, TwoFields } from './editor-layout';
 import { OptionList } from './option-list';
 import { DeclaredField, PlanField, PlanNumber } from './plan-field';
 
@@ -19,10 +20,25 @@ type Values = Record<string, unknown>;
 type AnyField = FormField<Values>;
 
 /** Rainbond has some fields of its own line, beside those of every line. */
-type FormSection = Section | 'rainbond';
+type FormSection = Slot | 'rainbond';
+type Choice = Values & { kind: string };
+
+/** `entry.api` is the way to it, and its modules are those of `entry`. */
+const wayTo = (section: FormSection) => section.split('.') as [keyof typeof form, string?];
+
+function chosenAt(plan: Plan, section: FormSection): Choice {
+  const [first, second] = wayTo(section);
+  return (second ? (plan[first] as Values)[second] : plan[first]) as Choice;
+}
+
+function changedAt(plan: Plan, section: FormSection, change: Values): Plan {
+  const [first, second] = wayTo(section);
+  const next = { ...chosenAt(plan, section), ...change };
+  return { ...plan, [first]: second ? { ...plan[first], [second]: next } : next };
+}
 
 export const fieldsOf = (section: FormSection, kind: string): readonly AnyField[] =>
-  (form[section] as Partial<Record<string, readonly AnyField[]>>)[kind] ?? [];
+  (form[wayTo(section)[0]] as Partial<Record<string, readonly AnyField[]>>)[kind] ?? [];
 
 /** Fields that take half of the form's width. */
 const isNarrow = (field: AnyField): boolean =>
@@ -32,8 +48,8 @@ const isNarrow = (field: AnyField): boolean =>
 /** The fields of what the plan has chosen for a section, as its module lists them. */
 export function ModuleForm({ section }: { section: FormSection }) {
   const plan = usePlan();
-  const chosen = plan[section];
-  const shown = fieldsOf(section, chosen.kind).filter(({ when }) => when?.(chosen as Values) ?? true);
+  const chosen = chosenAt(plan, section);
+  const shown = fieldsOf(section, chosen.kind).filter(({ when }) => when?.(chosen) ?? true);
   const groups: AnyField[][] = [];
   for (const field of shown) {
     const last = groups.at(-1);
@@ -51,16 +67,18 @@ const keyOf = (field: AnyField | undefined): string =>
 
 function OneField({ section, field }: { section: FormSection; field: AnyField }): ReactNode {
   const t = useTranslations('modules');
+  const editor = useTranslations('editor');
   const plan = usePlan();
   const { edit, readOnly } = useEditor();
-  const chosen = plan[section] as Values;
+  const chosen = chosenAt(plan, section);
   const key = keyOf(field);
   const path = `${section}.${key}`;
-  const texts = `${section}.${plan[section].kind.replaceAll('.', '_')}`;
+  const texts = `${wayTo(section)[0]}.${chosen.kind.replaceAll('.', '_')}`;
   /** @param typed folds typing into one undo */
   const set = (value: unknown, typed = true) =>
-    edit((now) => ({ ...now, [section]: { ...now[section], [key]: value } }), typed ? path : '');
+    edit((now) => changedAt(now, section, { [key]: value }), typed ? path : '');
   if (field.as === 'disks') return <DiskChoice role={field.role} />;
+  if (field.as === 'note') return <Quiet>{t(`${texts}.note`)}</Quiet>;
   const label = field.as === 'declared' ? '' : t(`${texts}.fields.${key}`);
   switch (field.as) {
     case 'declared':
@@ -77,8 +95,7 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
       );
     case 'hosts':
       return (
-        <fieldset style={{ border: 0, margin: 0, padding: 0 }} disabled={readOnly}>
-          <legend style={{ fontSize: 12, fontWeight: 500, color: 'var(--ink2)', marginBottom: 5 }}>{label}</legend>
+        <CheckGroup legend={label}>
           {plan.hosts.map((host, index) => (
             <CheckField
               disabled={readOnly}
@@ -89,7 +106,7 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
               onChange={(has) => edit((now) => setRole(now, new Set([index]), field.role, has))}
             />
           ))}
-        </fieldset>
+        </CheckGroup>
       );
     case 'check':
       return (
@@ -123,7 +140,7 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
               label={label}
               value={String(chosen[key])}
               disabled={readOnly}
-              onChange={(value) => set(value, false)}
+              onChange={(value) => edit((now) => changedAt(now, section, field.sets?.(value) ?? { [key]: value }), '')}
               choices={field.of.map((value) => ({
                 value,
                 name: t(`${texts}.options.${key}.${value}.name`),
@@ -142,6 +159,7 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
           min={field.min}
           max={field.max}
           unit={field.unit}
+          whole={field.whole}
           value={Number(chosen[key])}
           onChange={(value) => set(value)}
         />
@@ -167,7 +185,8 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
           path={path}
           label={label}
           hint={field.hint && t(`${texts}.hints.${key}`, field.hint === true ? {} : field.hint)}
-          placeholder={field.placeholder}
+          aside={field.optional && editor('optional')}
+          placeholder={field.optional ? t(`${texts}.empty.${key}`) : field.placeholder}
           value={String(chosen[key])}
           // A text of several lines, such as a certificate, stays as it was pasted.
           onChange={(text) => set(field.rows ? text : text.trim())}

@@ -256,20 +256,28 @@ export type DistributionSteps = {
 /** Of a pod network; `probeImage`: one of its images that has a shell. It is on every node, so that proofs run in it. */
 export type NetworkSteps = (context: Context) => ReturnType<Steps<Section>> & { probeImage: string };
 
-/** A field of the form. Its label is `fields.<name>` (or `fields.<role>`) among the module's texts, a hint `hints.<name>`. */
+/** A field of the form. Its label is `fields.<name>` (or `fields.<role>`) among the module's texts, a hint `hints.<name>`; `empty.<name>` says what an optional one means when it is empty. */
 export type FormField<C = unknown> =
-  | (Named<C> & { as?: 'text'; placeholder?: string; rows?: number; hint?: Record<string, string> | true })
+  | (Named<C> & {
+      as?: 'text';
+      placeholder?: string;
+      rows?: number;
+      hint?: Record<string, string> | true;
+      optional?: true;
+    })
   /** A text a line. */
   | (Named<C> & { as: 'lines'; placeholder: string; rows: number; hint: true })
-  | (Named<C> & { as: 'number'; min: number; max: number; unit?: string })
+  | (Named<C> & { as: 'number'; min: number; max: number; unit?: string; whole?: boolean })
   /** One of a few words that speak for themselves. */
   | (Named<C> & { as: 'segments'; of: readonly string[] })
   /** One of a few that need a sentence each: `options.<name>.<value>` has its `name` and its `text`. */
-  | (Named<C> & { as: 'options'; of: readonly string[] })
+  | (Named<C> & { as: 'options'; of: readonly string[]; sets?(value: string): Partial<C> })
   | (Named<C> & { as: 'check' })
   /** A stored credential, and what the plan's owner says of the service. */
   | { as: 'credential'; when?(chosen: C): boolean }
   | { as: 'declared'; when?(chosen: C): boolean }
+  /** The sentences of `note`. */
+  | { as: 'note'; when?(chosen: C): boolean }
   /** The hosts that have a role. */
   | { as: 'hosts'; role: ServiceRole; when?(chosen: C): boolean }
   /** The empty disks of those hosts. */

@@ -2,6 +2,8 @@
 import databaseExternal from '../database/external/form';
 import databaseMysqlGroup from '../database/mysql-group/form';
 import databaseMysqlPair from '../database/mysql-pair/form';
+import entryKeepalived from '../entry/keepalived/form';
+import entryLoadBalancer from '../entry/load-balancer/form';
 import etcdExternal from '../etcd/external/form';
 import rainbond517 from '../rainbond/5.17/form';
 import rainbond6X from '../rainbond/6.x/form';
@@ -13,7 +15,7 @@ import storageNfsServer from '../storage/nfs-server/form';
 import storageStorageClass from '../storage/storage-class/form';
 
 export const form = {
-  entry: {},
+  entry: { keepalived: entryKeepalived, 'load-balancer': entryLoadBalancer },
   storage: {
     longhorn: storageLonghorn,
     ceph: storageCeph,
