@@ -399,7 +399,6 @@ test('a machine with another address takes its place, and copies the databases f
 });
 
 test('all hosts lose their power, and the platform comes back by itself with every transaction', async () => {
-  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
   const writer = await startCommitting(facts, stays);
   await writer.goesOn();
   await withoutPower(facts.hosts.map(labName), () => expect.poll(() => lab.apiReady(facts)).toBe(false));
