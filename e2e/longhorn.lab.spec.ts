@@ -99,7 +99,9 @@ test('the host that serves the volume loses its power: writes go on, and the pag
   const before = (await writer.acknowledged()).length;
   await lab.run('kill', server);
   await writer.goesOn();
-  console.log(`lost host: ${await writer.longestPause(before)} s without writes; the plan says ${takeover.to}`);
+  console.log(
+    `lost host: ${await writer.longestPause(before)} s without writes; the plan says ${takeover.from} to ${takeover.to}`,
+  );
   expect(await ofVolume('written', 'volumes', '.status.currentNodeID')).toBe(other);
   await storageIs(page, plan, 'Degraded');
 });

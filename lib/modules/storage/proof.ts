@@ -100,7 +100,7 @@ done_in() { # POD: on which node, and how far it is
   local phase
   phase=$(kubectl -n ${namespace} get pod "$1" -o 'jsonpath={.status.phase}') || return 1
   [ "$phase" != Failed ] || { echo "pod $1 failed: $(kubectl -n ${namespace} logs "$1" -c proof 2>&1 | tail -n 1)"; return 1; }
-  [ "$phase" = Running ] || { echo "pod $1 is $phase $(last_warning ${namespace})"; return 1; }
+  [ "$phase" = Running ] || { echo "pod $1 is $phase $(last_warning ${namespace} "involvedObject.name=$1")"; return 1; }
 }
 start() { # POD NODE WHAT: without & and |, which sed would take for its own
   sed -e "s|@NAME@|$1|" -e "s|@NODE@|$2|" -e "s|@IMAGE@|$image|" -e "s|@DO@|$3|" ${folder}/pod.yaml | kubectl apply -f - >/dev/null

@@ -92,7 +92,7 @@ export const storagePlans: Expectation[] = [
     missing: ['storage-io'],
   },
   {
-    name: 'Longhorn with three copies on three hosts: a volume that a lost host served is away for a minute, and only all disks lose it',
+    name: 'Longhorn with three copies on three hosts: a volume that a lost host served is away for a while, and only all disks lose it',
     from: 'Longhorn, concepts: a volume works while one copy lives; Kubernetes moves what serves it',
     plan: buildPlan(['all', 'all', 'all'], { ...outside, storage: { kind: 'longhorn' } }),
     fails: {

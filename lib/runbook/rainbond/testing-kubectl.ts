@@ -35,7 +35,10 @@ export async function apiForKubectl(): Promise<FakeApi> {
     .answer('/api', { kind: 'APIVersions', versions: ['v1'] })
     .answer('/apis', { kind: 'APIGroupList', groups })
     .answer('/apis/storage.k8s.io/v1', group('storage.k8s.io/v1', [resource('storageclasses', 'StorageClass', false)]))
-    .answer('/apis/longhorn.io/v1beta2', group('longhorn.io/v1beta2', [resource('nodes', 'Node')]))
+    .answer(
+      '/apis/longhorn.io/v1beta2',
+      group('longhorn.io/v1beta2', [resource('nodes', 'Node'), resource('replicas', 'Replica')]),
+    )
     .answer(
       '/apis/apps/v1',
       group('apps/v1', [resource('deployments', 'Deployment'), resource('daemonsets', 'DaemonSet')]),

@@ -26,7 +26,9 @@ take_new_disk() { # NODE DISK
     }
   done <<< "$lost"
   "${longhorn[@]}" patch nodes.longhorn.io "$1" --type merge -p "{\"spec\": {\"disks\": {\"$2\": {\"allowScheduling\": false}}}}" > /dev/null || return 1
-  cut -d ' ' -f 1 <<< "$lost" | xargs -r "${longhorn[@]}" delete replicas.longhorn.io --wait=false > /dev/null || return 1
+  while read -r copy volume; do
+    [ -z "$copy" ] || "${longhorn[@]}" delete replicas.longhorn.io "$copy" --wait=false < /dev/null > /dev/null || return 1
+  done <<< "$lost"
   "${longhorn[@]}" patch nodes.longhorn.io "$1" --type merge -p "{\"spec\": {\"disks\": {\"$2\": null,
     \"after-${uuid%%-*}\": {\"path\": \"$path\", \"diskType\": \"filesystem\", \"allowScheduling\": true, \"storageReserved\": $reserved}}}}" > /dev/null
 }

@@ -192,6 +192,76 @@ describe.skipIf(!hasKubectl)('whether Longhorn runs', () => {
     });
   });
 
+  describe('a disk that is not the one that Longhorn knew', () => {
+    const metadata = (name: string) => ({ name, namespace: 'longhorn-system' });
+    const list = (kind: string, objects: { metadata: ReturnType<typeof metadata> }[]) =>
+      api.relist(
+        `/apis/longhorn.io/v1beta2/namespaces/longhorn-system/${kind.toLowerCase()}s`,
+        objects.map((each) => ({ apiVersion: 'longhorn.io/v1beta2', kind, ...each })),
+      );
+    const node = (name: string, disk: object, reason = '', path = '/var/lib/longhorn/') => ({
+      metadata: metadata(name),
+      spec: { disks: { old: { path, storageReserved: 30 } } },
+      status: {
+        conditions: [{ type: 'Ready', reason }],
+        diskStatus: {
+          old: {
+            diskUUID: `${name}-uuid`,
+            conditions: [
+              { type: 'Ready', ...disk },
+              { type: 'Schedulable', status: 'True' },
+            ],
+          },
+        },
+      },
+    });
+    const changed = { status: 'False', reason: 'DiskFilesystemChanged', message: 'another UUID' };
+    const copy = (on: string, failedAt = '') => ({
+      metadata: metadata(`copy-${on}`),
+      spec: { volumeName: 'data', diskID: `${on}-uuid`, healthyAt: 'then', failedAt },
+    });
+    /** The double takes no changes: they are printed. */
+    const take = () =>
+      runWithKubectl(
+        api,
+        `eval "real_$(declare -f kubectl)"
+kubectl() { case $3 in patch | delete) echo "\${*:3}" | tr -d '\\n' >&2; echo >&2 ;; *) real_kubectl "$@" ;; esac; }
+${functions}
+${scriptFile('lib/modules/storage/longhorn/new-disks.sh', { folder: '/var/lib/longhorn' })}
+take_new_disks`,
+      );
+
+    test('keeps Longhorn from counting as running, unless its host has left the cluster', async () => {
+      daemons(3, 3);
+      list('Node', [node('a', { status: 'True' }), node('b', changed)]);
+      expect(await ask()).toEqual({ code: 1, out: 'b old False DiskFilesystemChanged another UUID\n' });
+      list('Node', [node('a', { status: 'True' }), node('b', changed, 'KubernetesNodeGone')]);
+      expect(await ask()).toEqual({ code: 0, out: '' });
+    });
+
+    test('takes the place of the old one, whose copies alone go', async () => {
+      list('Node', [node('a', { status: 'True' }), node('b', changed), node('c', changed, '', '/mnt/theirs')]);
+      list('Replica', [copy('a'), copy('b', 'now'), copy('c', 'now')]);
+      const { code, out } = await take();
+      expect(code).toBe(0);
+      expect(out.trim().split('\n')).toEqual([
+        expect.stringMatching(/^patch nodes.longhorn.io b .*"allowScheduling": false/),
+        'delete replicas.longhorn.io copy-b --wait=false',
+        expect.stringMatching(
+          /^patch nodes.longhorn.io b .*"old": null, +"after-b": \{"path": "\/var\/lib\/longhorn\/".* 30\}/,
+        ),
+      ]);
+    });
+
+    test('changes nothing while the old one had a volume’s last copy', async () => {
+      list('Node', [node('a', { status: 'True' }), node('b', changed)]);
+      list('Replica', [copy('a', 'before'), copy('b', 'now')]);
+      const { code, out } = await take();
+      expect(code).toBe(1);
+      expect(out).toMatch(/^b has another disk than before, and no other host has a whole copy of volume data\..*\n$/);
+    });
+  });
+
   test('a class of another provisioner is left alone', async () => {
     api.relist('/apis/storage.k8s.io/v1/storageclasses', [
       {
