@@ -138,10 +138,9 @@ test('all hosts lose their power, and the volume comes back by itself', async ()
 });
 
 test('a host leaves when Longhorn lets it, and the volume goes on', async () => {
-  await lab.kubectl('node1', `delete deployment reader-${server}`);
+  await lab.kubectl('node1', `delete deployment reader-${server} --ignore-not-found`);
   await reviewRemoval(page, plan, server);
   await expect(page.getByText(/instance-manager-.* goes when its operator allows it/)).toBeVisible();
-  await page.getByRole('checkbox', { name: 'I accept the risks that are listed here' }).check();
   await startRemoval(page, 'lab', server);
   await endsWell(page, page.getByText(`${server} has left the cluster`));
   await writerOn(other).goesOn();

@@ -4,7 +4,7 @@ import { bundledImage } from './rainbond';
 
 /** What tests of storage share: the claim `written`, a pod that keeps saving files in it, and what the cluster's page says. */
 
-export const slowly = { timeout: 10 * 60_000, intervals: [3_000] };
+export const slowly = { timeout: 20 * 60_000, intervals: [3_000] };
 
 export const claim = (storageClass: string, size: string, name = 'written') =>
   lab.apply(

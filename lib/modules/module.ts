@@ -94,6 +94,8 @@ type StorageTraits<C> = Common<C> & {
    * host's disk.
    */
   storageClass?(chosen: C): { name: string; shared: boolean };
+  /** Copies of each volume, on different hosts that take pods. */
+  copies?(chosen: C): number;
   /** GiB that a disk of each of so many hosts needs for claims of that size; absent: volumes lie elsewhere. */
   diskGib?(chosen: C, claimedGib: number, hosts: number): number;
 };

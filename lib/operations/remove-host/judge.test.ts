@@ -137,6 +137,13 @@ describe('a member of MySQL’s group', () => {
   });
 });
 
+it('says when fewer hosts are left than volumes have copies', () => {
+  const notes = (replicas: number) =>
+    notesOf({ ...plan, storage: { kind: 'longhorn', replicas, storageClass: 'longhorn' } }, host, false, look(), []);
+  expect(notes(3)).toEqual([{ text: 'note.copies', values: { copies: 3, left: 2 } }]);
+  expect(notes(2)).toEqual([]);
+});
+
 it('a host of Ceph can leave only where others have copies', () => {
   const withCeph = (copies: number) =>
     samplePlan((changed) => {

@@ -1,5 +1,6 @@
 import { isOutside, vipsOf } from '@/lib/modules/entry/of-plan';
-import { distributionOf, groupsOf } from '@/lib/modules/of-plan';
+import { distributionOf, groupsOf, traitsOf } from '@/lib/modules/of-plan';
+import { schedulable } from '@/lib/plan/availability/holders';
 import { etcdHostsOf, etcdMembers, hasForeignEtcd, runsEtcdAlone } from '@/lib/plan/etcd-layout';
 import { type Plan, type PlanHost, serviceRoles } from '@/lib/plan/schema';
 import { isReachedBySsh } from '@/lib/plan/ssh-hosts';
@@ -7,8 +8,7 @@ import { withoutHost } from '@/lib/plan/without-host';
 import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Said } from '../prepared';
 import { entryOf } from './compile';
-import type { Look } from './look';
-import { isStuck } from './look';
+import { isStuck, type Look } from './look';
 
 /** Why a host can't be removed. Texts: `operations.remove-host.refused.<code>`. */
 export const refusalCodes = [
@@ -182,6 +182,8 @@ export function notesOf(plan: Plan, host: PlanHost, gone: boolean, look: Look, a
   const local = look.local.filter(({ bytes }) => bytes === null || bytes >= worthBytes);
   const unseen = plan.hosts.flatMap((each) => (each !== host && !isReachedBySsh(plan, each) ? [each.name] : []));
   const balanced = [plan.entry.api, plan.entry.application].filter(isOutside);
+  const copies = traitsOf('storage', plan.storage.kind).copies?.(plan.storage) ?? 0;
+  const left = schedulable(withoutHost(plan, host.name)).length;
   return [
     ...waiting.map(
       ({ pod, budget, why, healthy, needed }): Said => ({
@@ -202,6 +204,7 @@ export function notesOf(plan: Plan, host: PlanHost, gone: boolean, look: Look, a
         ]
       : []),
     ...groupsOf(plan, host).map(({ name }) => ({ text: 'note.group', values: { service: name } })),
+    ...(left < copies ? [{ text: 'note.copies', values: { copies, left } }] : []),
     ...(away.length > 0 ? [{ text: 'note.away', values: { hosts: away, count: away.length } }] : []),
     ...(balanced.length > 0 && !runsEtcdAlone(host) ? [{ text: 'note.balancer', values: { host: host.name } }] : []),
     ...(distributionOf(plan).made ? [] : [{ text: 'note.foreign', values: { host: host.name } }]),
