@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
-import { hostSchema, type Plan } from '@/lib/plan/schema';
+import { hostSchema, type Plan, storageSchema } from '@/lib/plan/schema';
 import { allPairsUpTo, peersOf, peersWhenSampled, planMatrix, portsAsked, portsBetween } from './pairs';
 
 const plan = samplePlan((one) => {
@@ -17,6 +17,7 @@ const plan = samplePlan((one) => {
     host('6', ['etcd']),
   ];
   withRainbond(one);
+  one.storage = storageSchema.parse({ kind: 'nfs-server' });
 });
 const between = (from: number, to: number, of: Plan = plan) => {
   const [a, b] = [of.hosts[from - 1], of.hosts[to - 1]];
