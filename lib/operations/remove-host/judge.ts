@@ -176,21 +176,20 @@ const podSaid = (pod: string): Said => ({ text: 'pod', values: { pod } });
 /** Below this, files of a pod aren't worth a line. */
 const worthBytes = 2 ** 20;
 
+/** Pods that will leave by themselves, each with what it waits for. */
+export const waitingOf = (held: Look['held']): Said[] =>
+  held.filter((each) => !isStuck(each)).map(({ why, ...values }) => ({ text: `held.${why}`, values }));
+
 /** What is good to know, and needs no acceptance. */
 export function notesOf(plan: Plan, host: PlanHost, gone: boolean, look: Look, away: string[]): Said[] {
-  const waiting = gone ? [] : look.held.filter((each) => !isStuck(each));
+  const waiting = gone ? [] : waitingOf(look.held);
   const local = look.local.filter(({ bytes }) => bytes === null || bytes >= worthBytes);
   const unseen = plan.hosts.flatMap((each) => (each !== host && !isReachedBySsh(plan, each) ? [each.name] : []));
   const balanced = [plan.entry.api, plan.entry.application].filter(isOutside);
   const copies = traitsOf('storage', plan.storage.kind).copies?.(plan.storage) ?? 0;
   const left = schedulable(withoutHost(plan, host.name)).length;
   return [
-    ...waiting.map(
-      ({ pod, budget, why, healthy, needed }): Said => ({
-        text: `held.${why}`,
-        values: { pod, budget, healthy, needed },
-      }),
-    ),
+    ...waiting,
     ...(local.length > 0
       ? [
           {

@@ -12,6 +12,7 @@ import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { apiPause } from '../api-pause';
 import type { Said, Section } from '../prepared';
+import { waitingOf } from '../remove-host/judge';
 import { isStuck } from '../remove-host/look';
 import { isNewMinor } from './compile';
 import type { DeprecatedApi } from './deprecated-apis';
@@ -140,7 +141,7 @@ function notesOf({ plan, version, look, index }: Upgrading): Said[] {
   const { running, drains, containerd, helm, since, strangers } = look;
   const newMinor = isNewMinor(running.kubelet, version);
   const leaving = newMinor ? Object.values(drains) : [];
-  const waiting = leaving.flatMap(({ held }) => held).filter((each) => !isStuck(each));
+  const waiting = waitingOf(leaving.flatMap(({ held }) => held));
   const pinned = leaving.flatMap(({ volumes }) => volumes).filter(({ claim }) => claim !== '');
   const local = leaving.flatMap((drain) => drain.local);
   const existing = onExistingCluster(plan);
@@ -149,12 +150,7 @@ function notesOf({ plan, version, look, index }: Upgrading): Said[] {
   const wanted = recommendedInsteadOf(stays, version);
   return [
     ...apiPause(plan),
-    ...waiting.map(
-      ({ pod, budget, why, healthy, needed }): Said => ({
-        text: `held.${why}`,
-        values: { pod, budget, healthy, needed },
-      }),
-    ),
+    ...waiting,
     ...(pinned.length > 0
       ? [
           {
