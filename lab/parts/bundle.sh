@@ -110,7 +110,7 @@ make_bundle() {
       [[ -d $storage/rook && -d $storage/images ]] || die 'LAB_CEPH has to name a folder with rook/rook-*.yaml and images/ceph-*.tar.zst' ;;
     longhorn)
       more='open-iscsi nfs-common' storage=${LAB_LONGHORN:-}
-      [[ -d $storage/longhorn && -d $storage/images ]] || die 'LAB_LONGHORN has to name a folder that lab/build-longhorn has made' ;;
+      [[ -d $storage/longhorn && -d $storage/images ]] || die 'LAB_LONGHORN has to name a folder with longhorn/ and images/: see docs/decisions/011-longhorn.md' ;;
   esac
   # shellcheck disable=SC2086
   packages=$(packages_folder "$base" packages $product_packages $more)
