@@ -1,9 +1,9 @@
 import { expect, type Page, test } from '@playwright/test';
 import { takeover } from '@/lib/modules/storage/ceph/availability';
+import { chooseCeph, disksOf, giveDisk } from './ceph';
 import { type RunningConsole, startConsole } from './console';
 import {
   acceptAnew,
-  acceptRisk,
   createOwner,
   install,
   openStep,
@@ -16,7 +16,6 @@ import {
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
 import { reviewRemoval, startRemoval } from './operations';
-import { choose } from './rainbond';
 import { endsWell, failureOf } from './run-log';
 import { claim, slowly, startReader, storageIs, writerOn } from './volume-writer';
 
@@ -46,20 +45,12 @@ test.afterAll(async () => {
   await lab.run('down');
 });
 
-const disksOf = (host: string) => page.getByRole('group', { name: `Disks of ${host}` });
 const disk = '/dev/disk/by-id/lab-*';
 const ceph = (args: string) =>
   lab.kubectl(
     'node1',
     `-n rook-ceph exec deployment/rook-ceph-operator -- ceph --conf /var/lib/rook/rook-ceph/rook-ceph.config ${args}`,
   );
-
-async function giveDisk(host: string): Promise<void> {
-  await disksOf(host)
-    .getByRole('checkbox', { name: /20 GiB/ })
-    .check();
-  await acceptRisk(page, `Ceph overwrites a disk of ${host}`, 'It was made for this test');
-}
 
 async function started(): Promise<void> {
   await page.goto(plan);
@@ -74,13 +65,11 @@ test('only an empty disk can be chosen, and each has to be confirmed', async () 
   plan = planAddress(page);
   await openStep(page, 'Hosts');
   await setRoles(page, { node1: ['control plane', 'etcd', 'worker'], node2: ['worker'], node3: ['worker'] });
-  await openStep(page, 'Storage');
-  await choose(page, /^Storage$/, /^Ceph on empty disks/);
-  await page.getByRole('radio', { name: /^ceph-fuse/ }).check();
-  await giveDisk('node1');
-  await disksOf('node2').getByRole('checkbox').check();
-  await expect(disksOf('node3').getByRole('checkbox')).toBeDisabled();
-  await expect(disksOf('node3')).toContainText(/Not empty.*No disk of node3 is chosen/);
+  await chooseCeph(page);
+  await giveDisk(page, 'node1');
+  await disksOf(page, 'node2').getByRole('checkbox').check();
+  await expect(disksOf(page, 'node3').getByRole('checkbox')).toBeDisabled();
+  await expect(disksOf(page, 'node3')).toContainText(/Not empty.*No disk of node3 is chosen/);
   await saved(page);
   await picturesOf(page, 'lab-ceph-form', () => page.locator('[data-path="hosts.2.disks"]').scrollIntoViewIfNeeded());
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -92,8 +81,8 @@ test('only an empty disk can be chosen, and each has to be confirmed', async () 
   await page.goto(plan);
   await openStep(page, 'Storage');
   await page.getByRole('button', { name: 'Read the disks again' }).click();
-  await giveDisk('node2');
-  await giveDisk('node3');
+  await giveDisk(page, 'node2');
+  await giveDisk(page, 'node3');
 });
 
 test('a disk that was taken meanwhile stops the install, and keeps what it has', async () => {
@@ -150,10 +139,10 @@ test('its replacement gets a disk, and Ceph has three copies again', async () =>
   facts = await lab.facts(3);
   await acceptAnew(page, facts, 'node3');
   await openStep(page, 'Storage');
-  await disksOf('node3')
+  await disksOf(page, 'node3')
     .getByRole('checkbox', { name: /^\/dev/ })
     .click();
-  await giveDisk('node3');
+  await giveDisk(page, 'node3');
   await started();
   await installed();
   await expect.poll(() => ceph('pg stat'), slowly).toMatch(/^(\d+) pgs: \1 active\+clean;/);

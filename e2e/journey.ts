@@ -169,6 +169,10 @@ export async function addHost(page: Page, name: string, address: string, roles: 
       .getByRole('group', { name: `Roles of ${name}` })
       .getByRole('button', { name: role })
       .click();
+  await acceptKey(page, name);
+}
+
+async function acceptKey(page: Page, name: string): Promise<void> {
   await checkHosts(page);
   const accept = page.getByRole('button', { name: `Accept ${name}` });
   await expect(accept).toBeVisible();
@@ -182,10 +186,16 @@ export async function addHost(page: Page, name: string, address: string, roles: 
 /** A host of the open plan that was installed anew: its old key is forgotten in the settings, its new one accepted. */
 export async function acceptAnew(page: Page, facts: LabFacts, name: string): Promise<void> {
   const { address = '' } = facts.hosts.find((host) => host.name === name) ?? {};
-  const plan = page.url().match(/^.*\/plans\/[0-9a-f-]{36}/)?.[0] ?? '';
-  await page.goto(plan);
+  await page.goto(planAddress(page));
   await checkHosts(page);
   await expect(page.getByText(`${name} shows another key than the one that was accepted`)).toBeVisible();
+  await forgetKey(page, address);
+  await acceptKey(page, name);
+}
+
+/** In the settings; ends in the editor of the plan that was open. */
+export async function forgetKey(page: Page, address: string): Promise<void> {
+  const plan = planAddress(page);
   await page.goto(new URL('/settings', plan).href);
   await page.getByRole('button', { name: `Forget ${address}` }).click();
   await page
@@ -194,14 +204,6 @@ export async function acceptAnew(page: Page, facts: LabFacts, name: string): Pro
     .click();
   await expect(page.getByRole('button', { name: `Forget ${address}` })).toHaveCount(0);
   await page.goto(plan);
-  await checkHosts(page);
-  const accept = page.getByRole('button', { name: `Accept ${name}` });
-  await expect(accept).toBeVisible();
-  // Each answer of another host moves the rows below it.
-  await expect(page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ })).toBeEnabled({ timeout: 120_000 });
-  await accept.click();
-  await factsRead(page, name);
-  await saved(page);
 }
 
 export async function openStep(page: Page, name: string): Promise<void> {
@@ -229,6 +231,24 @@ export async function saved(page: Page): Promise<void> {
 /** Three lab hosts, their key accepted, VIP, overrides and bundle: a plan that can be installed. */
 export async function planForLab(page: Page, facts: LabFacts, name = 'lab'): Promise<void> {
   await hostsForLab(page, facts, name);
+  await overridesAndArtifacts(page, facts);
+}
+
+/** The first template, with the lab's hosts under their names, its two free addresses, its overrides and its bundle. */
+export async function templateForLab(page: Page, facts: LabFacts, name: string, application: string): Promise<void> {
+  await page.getByRole('button', { name: 'Use: Highly available Rainbond on three hosts' }).click();
+  const dialog = page.getByRole('dialog', { name: 'New plan' });
+  await dialog.getByLabel('Cluster name').fill(name);
+  for (const [index, { address }] of facts.hosts.entries()) await dialog.getByLabel(`Host ${index + 1}`).fill(address);
+  await dialog.getByLabel('User', { exact: true }).fill(facts.ssh.user);
+  const privateKey = await lab.privateKey(facts);
+  await newCredential(page, { name: 'lab-key', privateKey }, dialog.getByLabel('Credential'));
+  await dialog.getByLabel('Free address for the Kubernetes API').fill(facts.vip);
+  await dialog.getByLabel('Free address for applications').fill(application);
+  await dialog.getByRole('button', { name: 'Create plan' }).click();
+  await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
+  for (const [index, host] of facts.hosts.entries()) await field(page, `hosts.${index}.name`).fill(host.name);
+  await acceptHostKeys(page, facts);
   await overridesAndArtifacts(page, facts);
 }
 

@@ -29,7 +29,7 @@ export async function clusterWithMysql(page: Page, ownerLink: string, facts: Lab
 export async function nameMysqlImages(hosts: LabFacts['hosts']): Promise<void> {
   const tag = (image: string) =>
     `until ctr -n k8s.io images tag --force docker.io/lab/${image} docker.io/library/${image}; do sleep 2; done 2> /dev/null`;
-  await Promise.all(hosts.map(({ name }) => lab.ssh(name, `${tag('mysql:8.4')}; ${tag('haproxy:3.2')}`)));
+  await Promise.all(hosts.map((host) => lab.ssh(labName(host), `${tag('mysql:8.4')}; ${tag('haproxy:3.2')}`)));
 }
 
 /** What a member tells the proxies: whether it is `online` in the group, or with '' whether it writes. */

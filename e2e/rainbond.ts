@@ -156,11 +156,12 @@ export const pollEntry = (facts: LabFacts) =>
   ]);
 
 /** Pulls a host's plug while console and application are asked through the entry; until both have answered for a while. */
-export async function killUnderLoad(facts: LabFacts, name: string): Promise<Outage> {
+export async function killUnderLoad(facts: LabFacts, name: string, disk?: 'with its disk'): Promise<Outage> {
   const polling = pollEntry(facts);
   await sleep(3_000);
   await lab.run('kill', name);
   const killed = Number(await readFile(`${labDir}/hosts/${name}/killed-at`, 'utf8'));
+  if (disk) await lab.run('down', name);
   const answers = (key: string) => (polling.samples[key] ?? []).filter(({ sent }) => sent > Date.now() - 10_000);
   // Over when both answered for ten seconds on end; a host that is gone is noticed after 40 s at the earliest (node monitor's grace).
   await sleep(60_000);

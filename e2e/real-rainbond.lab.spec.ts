@@ -5,25 +5,27 @@ import { expect, type Page, test } from '@playwright/test';
 import { longestSilenceMs } from '../bench/parts/outage';
 import { buildPlan } from '../lib/plan/testing/build-plan';
 import { startWriting } from './api-writer';
+import { chooseCeph, giveDisk } from './ceph';
 import { type RunningConsole, startConsole } from './console';
 import {
   addHost,
   artifacts,
   createOwner,
   field,
+  forgetKey,
   install,
   openStep,
   pageErrors,
   planAddress,
-  planForLab,
   review,
   saved,
+  templateForLab,
 } from './journey';
 import { type LabFacts, lab, labName } from './lab';
 import { offlineBundle } from './lab-upstream';
 import { picture } from './looks';
 import { expectAsModelled } from './model';
-import { startCommitting, wholeGroup, withoutPower } from './mysql';
+import { nameMysqlImages, startCommitting, wholeGroup, withoutPower } from './mysql';
 import { reviewRemoval, startRemoval, startTyped } from './operations';
 import {
   applicationVip,
@@ -54,8 +56,14 @@ test.skip(() => !present, `there is no real Rainbond in ${source}`);
 
 /** Most sites have names of their own; the lab knows its hosts as these. */
 const names = ['web-a', 'web-b', 'db-1'];
+/** The lab's host that is lost with its disk. The cluster began with the first one. */
+const lost = process.env.SLIPWAY_E2E_LOST ?? 'node1';
+const lostName = names[Number(lost.slice(-1)) - 1] ?? '';
+const survivors = names.filter((name) => name !== lostName).sort();
 /** The lab's host that outlives all tests: the cluster is asked there. */
-const stays = 'node2';
+const stays = lost === 'node2' ? 'node3' : 'node2';
+/** Containers can't run the template's Longhorn. Ceph takes its place where the lab has it, else a folder that all hosts share. */
+const onCeph = Boolean(process.env.LAB_CEPH);
 const image = 'goodrain.me/lab/hello:1';
 /** Long after a good end, which takes 8 minutes where nothing else runs: a slow machine is no fault of an install. */
 const mostMinutes = 25;
@@ -72,17 +80,17 @@ let errors: string[];
 
 test.beforeAll(async ({ browser }) => {
   if (!present) return;
-  await lab.run('bundle', 'real');
+  await lab.run('bundle', 'real', ...(onCeph ? ['ceph'] : []));
   const fresh = await lab.fresh(3);
   facts = { ...fresh, hosts: fresh.hosts.map((host, index) => ({ ...host, name: names[index] ?? host.name })) };
   const rainbond = { kind: '6.x' as const, installVersion: 'v6.9.3-release' };
-  const made = await offlineBundle(facts, (version) =>
+  const plan = (version: string) =>
     buildPlan(['all mysql', 'all mysql', 'all mysql'], {
       ...{ kubernetes: { version }, rainbond, database: { kind: 'mysql-group' } },
-    }),
-  );
+    });
   labImages = facts.bundle;
-  facts = { ...facts, bundle: made };
+  if (onCeph) await lab.run('disk', ...facts.hosts.map(labName));
+  else facts = { ...facts, bundle: await offlineBundle(facts, plan) };
   running = await startConsole();
   page = await browser.newPage();
   errors = pageErrors(page);
@@ -93,20 +101,21 @@ test.afterAll(async () => {
   await lab.run('down');
 });
 
-test('Rainbond is chosen, and nothing blocks it once it has storage', async () => {
+test('the first template takes three addresses and two free ones, and nothing blocks it', async () => {
   await createOwner(page, running.ownerLink);
-  await planForLab(page, facts, 'real');
-  await openStep(page, 'Entry');
-  await choose(page, /^Applications/, /^Virtual address by Keepalived/);
-  await field(page, 'entry.application.address').fill(applicationVip(facts));
-  await openStep(page, 'Database');
-  await choose(page, /^Database$/, /^MySQL on three hosts/);
+  await templateForLab(page, facts, 'real', applicationVip(facts));
   await openStep(page, 'Rainbond');
-  await choose(page, /^Rainbond$/, /^Rainbond 6\.x/);
-  await expect(page.getByText(/blocking finding/).first()).toBeVisible();
+  await field(page, 'rainbond.installVersion').fill('v6.9.3-release');
   await openStep(page, 'Storage');
-  await choose(page, /^Storage$/, /^Existing StorageClass/);
-  await field(page, 'storage.name').fill(sharedClass);
+  await expect(page.getByRole('radio', { name: /^Longhorn/ })).toBeChecked();
+  await expect(page.getByText(/blocking finding/).first()).toBeVisible();
+  if (onCeph) {
+    await chooseCeph(page);
+    for (const name of names) await giveDisk(page, name);
+  } else {
+    await choose(page, /^Storage$/, /^Existing StorageClass/);
+    await field(page, 'storage.name').fill(sharedClass);
+  }
   await expect(page.getByText(/blocking finding/)).toHaveCount(0);
   await saved(page);
 });
@@ -117,7 +126,7 @@ test('it is installed, and every proof is green', async () => {
   // Two processors have no room for another cluster beside it.
   await lab.alone();
   const pressed = await install(page);
-  await storageForRainbond();
+  await (onCeph ? nameMysqlImages(facts.hosts) : storageForRainbond());
   await rainbondRuns(page, mostMinutes);
   const seconds = (Date.now() - pressed) / 1000;
   console.log(`three bare hosts and the real Rainbond: ${seconds.toFixed(0)} s`);
@@ -198,9 +207,9 @@ spec:
       imagePullSecrets: [{name: rbd-hub-credentials}]
       containers: [{name: hello, image: ${image}, imagePullPolicy: Always, command: [sleep, infinity]}]`,
   );
-  const ready = () =>
+  const pulled = () =>
     lab.kubectl(stays, "-n rbd-system get daemonset pulled -o 'jsonpath={.status.numberReady}'").catch(String);
-  await expect.poll(ready).toBe(String(nodes));
+  await expect.poll(pulled).toBe(String(nodes));
   await lab.kubectl(stays, '-n rbd-system delete daemonset pulled');
 }
 
@@ -282,7 +291,7 @@ async function whileUsed(what: string, work: () => Promise<void>): Promise<void>
   }
 }
 
-test('the first host loses its power while it holds both addresses; the platform goes on, and loses no transaction', async () => {
+test('a host is killed with its disk while it holds both addresses; the platform goes on, and loses no transaction', async () => {
   // Nodes pulled the image with a login: pods of other namespaces need it as well, even where the image is there.
   await lab.ssh(
     stays,
@@ -292,18 +301,18 @@ test('the first host loses its power while it holds both addresses; the platform
      kubectl patch serviceaccount default -p '{"imagePullSecrets":[{"name":"rbd-hub-credentials"}]}'`,
   );
   await deployApplication(image);
-  const keepalived = (verb: string) =>
-    Promise.all(['node2', 'node3'].map((name) => lab.ssh(name, `systemctl ${verb} keepalived`)));
+  const others = facts.hosts.map(labName).filter((name) => name !== lost);
+  const keepalived = (verb: string) => Promise.all(others.map((name) => lab.ssh(name, `systemctl ${verb} keepalived`)));
   await keepalived('stop');
   for (const address of [facts.vip, applicationVip(facts)])
-    await expect.poll(() => lab.holderOf(['node1'], address)).toBe('node1');
+    await expect.poll(() => lab.holderOf([lost], address)).toBe(lost);
   await keepalived('start');
   console.log(`${await wholeGroup(facts)} writes for the databases`);
   const kubeconfig = test.info().outputPath('kubeconfig');
   await writeFile(kubeconfig, await lab.ssh(stays, 'cat /etc/kubernetes/admin.conf'));
   const [database, api] = [await startCommitting(facts, stays), await startWriting(kubeconfig, stays)];
-  const outage = await killUnderLoad(facts, 'node1');
-  await expectAsModelled(page, 'web-a', {
+  const outage = await killUnderLoad(facts, lost, 'with its disk');
+  await expectAsModelled(page, lostName, {
     database: await nothingLost(database),
     'kubernetes-api': await nothingLost(api, 'the API'),
     'application-entry': outage.application,
@@ -313,21 +322,9 @@ test('the first host loses its power while it holds both addresses; the platform
   await pushAndRun(`${image}-later`, 2);
 });
 
-test('switched on again, it takes its place in the cluster and among the databases by itself', async () => {
-  await lab.run('start', 'node1');
-  await wholeGroup(facts);
-  await expect.poll(() => lab.nodes(stays)).toEqual(['db-1 Ready', 'web-a Ready', 'web-b Ready']);
-  // An API server asks the etcd of its own host alone.
-  for (const { address } of facts.hosts) await expect.poll(() => lab.apiReady({ ...facts, vip: address })).toBe(true);
-  await expect.poll(async () => (await askRegion()).said, { timeout: 5 * 60_000 }).toMatch(/^HTTP\/1\.1 200/);
-});
-
-test('lost with its disk, it is removed, though it was a gateway and a member of the databases', async () => {
-  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
-  const [lost] = facts.hosts;
-  await lab.run('down', 'node1');
-  await expect.poll(() => lab.nodes(stays)).toContain('web-a NotReady');
-  await reviewRemoval(page, planAddress(page), 'web-a');
+test('it is removed, though it was a gateway and a member of the databases', async () => {
+  await expect.poll(() => lab.nodes(stays)).toContain(`${lostName} NotReady`);
+  await reviewRemoval(page, planAddress(page), lostName);
   await page.getByRole('checkbox', { name: /^The host is off for good/ }).check();
   await expect(page.getByText(/must not start again as it is/)).toBeVisible();
   // Whether the two others have room for its pods depends on where these had run.
@@ -335,22 +332,25 @@ test('lost with its disk, it is removed, though it was a gateway and a member of
   if (await accept.isVisible()) await accept.check();
   await expect(page.getByRole('button', { name: 'Remove a host…' })).toBeEnabled();
   await expect(page.getByText(/^MySQL lacks a member afterwards/)).toBeVisible();
-  const serving = (await gatewayPods()).filter((pod) => !pod.endsWith('web-a'));
+  const serving = (await gatewayPods()).filter((pod) => !pod.endsWith(lostName));
   await picture(page, 'lab-remove-gateway-en-light');
   await whileUsed('a gateway is removed', async () => {
-    await startRemoval(page, 'real', 'web-a');
-    await endsWell(page, page.getByText('web-a has left the cluster'));
+    await startRemoval(page, 'real', lostName);
+    await endsWell(page, page.getByText(`${lostName} has left the cluster`));
   });
-  expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready']);
+  expect(await lab.nodes(stays)).toEqual(ready(survivors));
   expect(await lab.ssh(stays, 'cat /etc/hosts /etc/keepalived/keepalived.conf')).not.toMatch(
-    new RegExp(`${lost?.address}\\b`),
+    new RegExp(`${addressOf(lost)}\\b`),
   );
-  expect(await gateways()).toEqual(['db-1', 'web-b']);
+  expect(await gateways()).toEqual(survivors);
   // None has started again.
   expect(serving).toEqual(expect.arrayContaining(await gatewayPods()));
   await page.goto(`${planAddress(page)}/cluster`);
   await expect(page.locator('[data-capability="database"]')).toContainText('2 of 3');
 });
+
+const addressOf = (node: string) => facts.vip.replace(/\d+$/, `1${node.slice(-1)}`);
+const ready = (hosts: string[]) => hosts.map((name) => `${name} Ready`);
 
 /** Each with its host. */
 const gatewayPods = async () =>
@@ -370,31 +370,41 @@ const gateways = async () =>
     .split(' ')
     .sort();
 
-test('a machine with another address takes its place, and copies the databases from the others', async () => {
-  test.skip(!asked, 'asked for by name: see CONTRIBUTING.md');
+test('an empty machine takes its place, and copies the databases from the others', async () => {
   // As after a week: the logs from which a member catches up have expired.
   for (const pod of (await lab.kubectl(stays, '-n slipway-database get pods -l app=mysql -o name')).trim().split('\n'))
     await lab.kubectl(
       stays,
       `-n slipway-database exec ${pod} -c keeper -- mysql --no-defaults -S /run/mysqld/mysqld.sock -e 'FLUSH LOCAL BINARY LOGS; PURGE BINARY LOGS BEFORE NOW() + INTERVAL 1 MINUTE'`,
     );
-  await lab.run('up', 'node4');
-  const address = facts.vip.replace(/\d+$/, '14');
+  // With another address the other databases have to start again.
+  const node = asked ? 'node4' : lost;
+  const successor = { name: 'web-c', address: addressOf(node), port: 22, hostKeys: [] };
+  const { address } = successor;
+  await lab.run('up', node);
+  if (onCeph) await lab.run('disk', node);
+  if (node === lost) await forgetKey(page, address);
   await addHost(page, 'web-c', address, ['control plane', 'worker', 'gateway', 'build']);
   await openStep(page, 'Database');
   await page.getByRole('checkbox', { name: 'web-c', exact: true }).check();
+  if (onCeph) {
+    await openStep(page, 'Storage');
+    await page.getByRole('checkbox', { name: 'web-c', exact: true }).check();
+    await giveDisk(page, 'web-c');
+  }
   await saved(page);
   await review(page);
   await expect(page.getByText(/^Rainbond’s gateways all start again at once/)).toBeVisible();
   await picture(page, 'lab-add-gateway-en-light');
   await whileUsed('a gateway joins', async () => {
     await install(page);
+    if (onCeph) await nameMysqlImages([successor]);
     await rainbondRuns(page, 20);
   });
-  facts = { ...facts, hosts: [...facts.hosts.slice(1), { name: 'web-c', address, port: 22, hostKeys: [] }] };
-  expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready', 'web-c Ready']);
+  facts = { ...facts, hosts: [...facts.hosts.filter(({ name }) => name !== lostName), successor] };
+  expect(await lab.nodes(stays)).toEqual(ready([...survivors, 'web-c']));
   await wholeGroup(facts);
-  expect(await gateways()).toEqual(['db-1', 'web-b', 'web-c']);
+  expect(await gateways()).toEqual([...survivors, 'web-c']);
   expect(await (await fetch(`http://${address}:7070`)).text()).toContain('rbd-app-ui');
 });
 
@@ -404,6 +414,9 @@ test('all hosts lose their power, and the platform comes back by itself with eve
   await withoutPower(facts.hosts.map(labName), () => expect.poll(() => lab.apiReady(facts)).toBe(false));
   await nothingLost(writer);
   await wholeGroup(facts);
+  await expect.poll(() => lab.nodes(stays)).toEqual(ready([...survivors, 'web-c']));
+  // An API server asks the etcd of its own host alone.
+  for (const { address } of facts.hosts) await expect.poll(() => lab.apiReady({ ...facts, vip: address })).toBe(true);
   await expect(async () => {
     expect(await (await fetch(`http://${applicationVip(facts)}:7070`)).text()).toContain('rbd-app-ui');
     expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
@@ -454,7 +467,7 @@ test('a host that runs leaves the databases’ group in order, and the cluster',
     await startRemoval(page, 'real', 'web-c');
     await endsWell(page, page.getByText('web-c has left the cluster'));
   });
-  expect(await lab.nodes(stays)).toEqual(['db-1 Ready', 'web-b Ready']);
+  expect(await lab.nodes(stays)).toEqual(ready(survivors));
   facts = { ...facts, hosts: facts.hosts.slice(0, 2) };
 });
 
