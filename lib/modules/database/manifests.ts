@@ -30,7 +30,7 @@ relay_log = relay-bin
 super_read_only = ON
 `;
 
-const proxyConfiguration = (members: readonly Member[], port: number) => `defaults
+const proxyConfiguration = (addresses: readonly string[], port: number) => `defaults
   mode tcp
   timeout connect 2s
   timeout check 3s
@@ -40,7 +40,7 @@ listen mysql
   bind :3306
   option httpchk GET /
   default-server check port ${rolePort} inter 1s fall 2 rise 1 on-marked-down shutdown-sessions
-${members.map(({ name, address }) => `  server ${name} ${address}:${port}\n`).join('')}`;
+${addresses.map((address) => `  server ${address} ${address}:${port}\n`).join('')}`;
 
 const indented = (text: string, by: number) =>
   text
@@ -49,14 +49,17 @@ const indented = (text: string, by: number) =>
     .map((line) => (line === '' ? '' : ' '.repeat(by) + line))
     .join('\n');
 
-/** What a group and a pair differ in: further lines of my.cnf, what starts a server, and what runs beside it. */
-type Own = { settings: string; start: string; keeper: string };
+/** What a group and a pair differ in: further lines of my.cnf, what starts a server, what runs beside it, and a statement before it stops. */
+type Own = { settings: string; start: string; keeper: string; leave?: string };
 
-/** Servers on the hosts' own network, whose data stay on their hosts, and on every node a proxy to the one that writes. */
-export function mysqlManifests(members: readonly Member[], port: number, own: Own): { text: string; sum: string } {
+/**
+ * Servers on the hosts' own network, whose data stay on their hosts, and on every node a proxy to the one that writes. Every change starts
+ * all of them again, so they know no host's name.
+ */
+export function mysqlManifests(addresses: readonly string[], port: number, own: Own): { text: string; sum: string } {
   const files = {
     'my.cnf': configuration(port) + own.settings,
-    'haproxy.cfg': proxyConfiguration(members, port),
+    'haproxy.cfg': proxyConfiguration(addresses, port),
     'start.sh': own.start,
     'keeper.sh': own.keeper,
     'role.sh': scriptFile('lib/modules/database/role.sh'),
@@ -64,7 +67,7 @@ export function mysqlManifests(members: readonly Member[], port: number, own: Ow
   const environment = `
         - {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
         - {name: MYSQL_PORT, value: "${port}"}
-        - {name: MEMBERS, value: ${JSON.stringify(members.map(({ address }) => address).join(' '))}}
+        - {name: MEMBERS, value: ${JSON.stringify(addresses.join(' '))}}
         - {name: REPLICATION_PASSWORD, valueFrom: {secretKeyRef: {name: mysql, key: replication}}}`;
   const container = (name: string, script: string, more: string) => `
       - name: ${name}
@@ -78,6 +81,9 @@ export function mysqlManifests(members: readonly Member[], port: number, own: Ow
         - {name: role, mountPath: /run/role}
         - {name: socket, mountPath: /run/mysqld}
         - {name: data, mountPath: /var/lib/mysql}`;
+  const leave = own.leave
+    ? `\n        lifecycle: {preStop: {exec: {command: [mysql, --no-defaults, -S, /run/mysqld/mysqld.sock, -u, root, -e, ${own.leave}]}}}`
+    : '';
   const text = `apiVersion: v1
 kind: ConfigMap
 metadata: {name: mysql, namespace: ${databaseNamespace}, annotations: {${sumMark}: MANIFEST-SUM}}
@@ -106,7 +112,7 @@ spec:
         `resources: {requests: {cpu: 100m, memory: 1Gi}}
         readinessProbe:
           httpGet: {path: /online, port: ${rolePort}}
-          periodSeconds: 5`,
+          periodSeconds: 5${leave}`,
       )}${container('keeper', 'keeper.sh', 'resources: {requests: {cpu: 20m, memory: 32Mi}}')}
       - name: role
         image: ${proxyImage}

@@ -2,15 +2,18 @@ import { scriptFile } from '@/lib/text/script-file';
 import { type Member, mysqlManifests } from '../manifests';
 
 /** Why each setting is as it is: docs/decisions/010-mysql-group.md. */
-export const groupManifests = (members: readonly Member[], port: number, group: string) =>
-  mysqlManifests(members, port, {
+export const groupManifests = (members: readonly Member[], port: number, group: string) => {
+  // A successor with the same address changes nothing, wherever it stands in the plan.
+  const addresses = members.map(({ address }) => address).sort();
+  return mysqlManifests(addresses, port, {
+    leave: 'STOP GROUP_REPLICATION',
     start: scriptFile('lib/modules/database/mysql-group/start.sh'),
     keeper: scriptFile('lib/modules/database/mysql-group/keeper.sh'),
     settings: `loose_sql_generate_invisible_primary_key = ON
 plugin_load_add = group_replication.so;mysql_clone.so
 loose_group_replication_group_name = ${group}
 loose_group_replication_communication_stack = MYSQL
-loose_group_replication_group_seeds = ${members.map(({ address }) => `${address}:${port}`).join(',')}
+loose_group_replication_group_seeds = ${addresses.map((address) => `${address}:${port}`).join(',')}
 loose_group_replication_start_on_boot = OFF
 loose_group_replication_ssl_mode = REQUIRED
 loose_group_replication_recovery_use_ssl = ON
@@ -22,3 +25,4 @@ loose_group_replication_autorejoin_tries = 0
 loose_group_replication_message_cache_size = 134217728
 `,
   });
+};

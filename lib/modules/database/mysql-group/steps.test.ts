@@ -43,6 +43,19 @@ test('other files make other pods, the same ones the same', () => {
   for (const document of parseAllDocuments(of(3306).text)) expect(document.errors).toEqual([]);
 });
 
+test('a successor with the same address starts no member again, whatever its name and place', () => {
+  const replaced = [...members.slice(1), { name: 'new', address: '10.0.0.11' }];
+  expect(groupManifests(replaced, 3306, 'a')).toEqual(groupManifests(members, 3306, 'a'));
+  expect(groupManifests(replaced.with(2, { name: 'new', address: '10.0.0.14' }), 3306, 'a').sum).not.toBe(
+    groupManifests(members, 3306, 'a').sum,
+  );
+});
+
+test('a member leaves its group before it stops', () => {
+  const [, servers] = parseAllDocuments(groupManifests(members, 3306, 'a').text).map((each) => each.toJS());
+  expect(servers.spec.template.spec.containers[0].lifecycle.preStop.exec.command.at(-1)).toBe('STOP GROUP_REPLICATION');
+});
+
 test.each([
   ['2 2 3 3', 0],
   ['2 2 3 1', 1],

@@ -30,11 +30,15 @@ const steps: Steps<'database', 'mysql-pair'> = (target, { replication }) => {
   return mysqlSteps(target, {
     action: 'mysql-pair',
     members,
-    manifests: mysqlManifests(members, pairPort, {
-      settings: settings(waits),
-      start: scriptFile(`${folder}/start.sh`),
-      keeper: scriptFile(`${folder}/keeper.sh`, { waits: Number(waits) }),
-    }),
+    manifests: mysqlManifests(
+      members.map(({ address }) => address),
+      pairPort,
+      {
+        settings: settings(waits),
+        start: scriptFile(`${folder}/start.sh`),
+        keeper: scriptFile(`${folder}/keeper.sh`, { waits: Number(waits) }),
+      },
+    ),
     applied: `\n${begin}`,
     whole: 'paired',
     called: 'the pair of MySQL',
