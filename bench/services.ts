@@ -9,7 +9,7 @@ import { browserOptions } from './parts/browser';
 
 /**
  * `./slipway bench services`: three hosts get MySQL from the browser. Five times the host that writes loses its power while a client on another one commits, then
- * all three do. Seconds without writes, against what the availability model says, and transactions that were acknowledged and are gone.
+ * all three do, then the members start again in turn. Seconds without writes, against what the availability model says, and transactions that were acknowledged and are gone.
  */
 const kills = 5;
 const secondsOf = ({ silentMs }: Written) => Math.round(silentMs / 100) / 10;
@@ -41,7 +41,15 @@ try {
   while (single.length < kills) single.push(await measure([await wholeGroup(facts)]));
   await wholeGroup(facts);
   const powerCut = await measure(memberHosts);
-  const all = [...single, powerCut];
+  await wholeGroup(facts);
+  const writer = await startCommitting(facts, 'node1');
+  const began = Date.now();
+  for (const verb of ['restart', 'status'])
+    await lab.kubectl('node1', `-n slipway-database rollout ${verb} daemonset/mysql`);
+  const restartSeconds = Math.round((Date.now() - began) / 1000);
+  await writer.goesOn();
+  const restart = await writer.stop();
+  const all = [...single, powerCut, restart];
   const lost = all.flatMap((each) => each.lost).length;
   console.log(
     JSON.stringify({
@@ -49,6 +57,7 @@ try {
       model_s: takeover,
       ratio: Number((Math.max(...single.map(secondsOf)) / takeover.to).toFixed(2)),
       power_cut_s: secondsOf(powerCut),
+      restart: { all_s: restartSeconds, without_writes_s: secondsOf(restart) },
       acknowledged: all.reduce((sum, each) => sum + each.acknowledged, 0),
       lost,
     }),

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { takeover } from '@/lib/modules/storage/ceph/availability';
-import { chooseCeph, disksOf, giveDisk } from './ceph';
+import { chooseCeph, disksOf, dropDisk, giveDisk } from './ceph';
 import { type RunningConsole, startConsole } from './console';
 import {
   acceptAnew,
@@ -139,9 +139,7 @@ test('its replacement gets a disk, and Ceph has three copies again', async () =>
   facts = await lab.facts(3);
   await acceptAnew(page, facts, 'node3');
   await openStep(page, 'Storage');
-  await disksOf(page, 'node3')
-    .getByRole('checkbox', { name: /^\/dev/ })
-    .click();
+  await dropDisk(page, 'node3');
   await giveDisk(page, 'node3');
   await started();
   await installed();

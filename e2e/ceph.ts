@@ -18,3 +18,9 @@ export async function giveDisk(page: Page, host: string): Promise<void> {
     .check();
   await acceptRisk(page, `Ceph overwrites a disk of ${host}`, 'It was made for this test');
 }
+
+/** The plan still has the disk that this host was lost with. */
+export const dropDisk = (page: Page, host: string) =>
+  disksOf(page, host)
+    .getByRole('checkbox', { name: /^\/dev/ })
+    .click();

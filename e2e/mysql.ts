@@ -51,6 +51,21 @@ export async function wholeGroup({ hosts }: LabFacts): Promise<string> {
   return hosts.map(labName)[writes.indexOf(true)] ?? '';
 }
 
+/** The member on that host of the lab writes from now on. */
+export async function makePrimary(facts: LabFacts, node: string): Promise<void> {
+  await wholeGroup(facts);
+  const { name } = facts.hosts.find((host) => labName(host) === node) ?? {};
+  const pod = await lab.kubectl(
+    node,
+    `-n slipway-database get pods -l app=mysql --field-selector spec.nodeName=${name} -o name`,
+  );
+  await lab.kubectl(
+    node,
+    `-n slipway-database exec ${pod.trim()} -c keeper -- mysql --no-defaults -S /run/mysqld/mysqld.sock -e 'SELECT group_replication_set_as_primary(@@server_uuid)'`,
+  );
+  await expect.poll(() => wholeGroup(facts)).toBe(node);
+}
+
 /** A client on that host that commits ten rows a second as Rainbond does: with its account, through the Service and the host's proxy. */
 export async function startCommitting(facts: LabFacts, node: string): Promise<Writer> {
   const get = (what: string) => lab.kubectl(node, `-n slipway-database get ${what}`);
@@ -68,6 +83,8 @@ export async function startCommitting(facts: LabFacts, node: string): Promise<Wr
     ssh = own;
     await once(own.connect(login), 'ready');
     const stream = await promisify(own.forwardOut.bind(own))('127.0.0.1', 0, service, 3306);
+    // A proxy without a server hangs up at once. A channel of SSH stays half open then, and mysql2 would wait for its greeting.
+    stream.on('end', () => stream.close());
     return (await createConnection({ stream, user: 'rainbond', password, database: 'region' })).on('error', () => {});
   };
   const ask = async (sql: string) => {

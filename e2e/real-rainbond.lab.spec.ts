@@ -5,9 +5,10 @@ import { expect, type Page, test } from '@playwright/test';
 import { longestSilenceMs } from '../bench/parts/outage';
 import { buildPlan } from '../lib/plan/testing/build-plan';
 import { startWriting } from './api-writer';
-import { chooseCeph, giveDisk } from './ceph';
+import { chooseCeph, dropDisk, giveDisk } from './ceph';
 import { type RunningConsole, startConsole } from './console';
 import {
+  acceptAnew,
   addHost,
   artifacts,
   createOwner,
@@ -25,7 +26,7 @@ import { type LabFacts, lab, labName } from './lab';
 import { offlineBundle } from './lab-upstream';
 import { picture } from './looks';
 import { expectAsModelled } from './model';
-import { nameMysqlImages, startCommitting, wholeGroup, withoutPower } from './mysql';
+import { makePrimary, nameMysqlImages, startCommitting, wholeGroup, withoutPower } from './mysql';
 import { reviewRemoval, startRemoval, startTyped } from './operations';
 import {
   applicationVip,
@@ -56,8 +57,8 @@ test.skip(() => !present, `there is no real Rainbond in ${source}`);
 
 /** Most sites have names of their own; the lab knows its hosts as these. */
 const names = ['web-a', 'web-b', 'db-1'];
-/** The lab's host that is lost with its disk. The cluster began with the first one. */
-const lost = process.env.SLIPWAY_E2E_LOST ?? 'node1';
+/** The lab's host that is lost with its disk. */
+const lost = process.env.SLIPWAY_E2E_LOST ?? 'node3';
 const lostName = names[Number(lost.slice(-1)) - 1] ?? '';
 const survivors = names.filter((name) => name !== lostName).sort();
 /** The lab's host that outlives all tests: the cluster is asked there. */
@@ -70,6 +71,10 @@ const mostMinutes = 25;
 
 /** With the tests that take half an hour more. */
 const asked = process.env.SLIPWAY_E2E_OPERATIONS === '1';
+/** A machine with the lost one's name and address takes its place at once, unless the cluster began there. */
+const removes = asked || lost === 'node1';
+const successorName = asked ? 'web-c' : lostName;
+const afterwards = [...survivors, successorName].sort();
 
 let facts: LabFacts;
 /** The lab's own bundle, which has an image to push. */
@@ -291,7 +296,7 @@ async function whileUsed(what: string, work: () => Promise<void>): Promise<void>
   }
 }
 
-test('a host is killed with its disk while it holds both addresses; the platform goes on, and loses no transaction', async () => {
+test('a host is killed with its disk while it holds both addresses and writes; the platform goes on, and loses no transaction', async () => {
   // Nodes pulled the image with a login: pods of other namespaces need it as well, even where the image is there.
   await lab.ssh(
     stays,
@@ -307,7 +312,7 @@ test('a host is killed with its disk while it holds both addresses; the platform
   for (const address of [facts.vip, applicationVip(facts)])
     await expect.poll(() => lab.holderOf([lost], address)).toBe(lost);
   await keepalived('start');
-  console.log(`${await wholeGroup(facts)} writes for the databases`);
+  await makePrimary(facts, lost);
   const kubeconfig = test.info().outputPath('kubeconfig');
   await writeFile(kubeconfig, await lab.ssh(stays, 'cat /etc/kubernetes/admin.conf'));
   const [database, api] = [await startCommitting(facts, stays), await startWriting(kubeconfig, stays)];
@@ -323,6 +328,7 @@ test('a host is killed with its disk while it holds both addresses; the platform
 });
 
 test('it is removed, though it was a gateway and a member of the databases', async () => {
+  test.skip(!removes, 'asked for by name: see CONTRIBUTING.md');
   await expect.poll(() => lab.nodes(stays)).toContain(`${lostName} NotReady`);
   await reviewRemoval(page, planAddress(page), lostName);
   await page.getByRole('checkbox', { name: /^The host is off for good/ }).check();
@@ -379,22 +385,26 @@ test('an empty machine takes its place, and copies the databases from the others
     );
   // With another address the other databases have to start again.
   const node = asked ? 'node4' : lost;
-  const successor = { name: 'web-c', address: addressOf(node), port: 22, hostKeys: [] };
-  const { address } = successor;
+  const address = addressOf(node);
+  const successor = { name: successorName, address, port: 22, hostKeys: [] };
   await lab.run('up', node);
   if (onCeph) await lab.run('disk', node);
-  if (node === lost) await forgetKey(page, address);
-  await addHost(page, 'web-c', address, ['control plane', 'worker', 'gateway', 'build']);
-  await openStep(page, 'Database');
-  await page.getByRole('checkbox', { name: 'web-c', exact: true }).check();
+  if (removes) {
+    if (node === lost) await forgetKey(page, address);
+    await addHost(page, successorName, address, ['control plane', 'worker', 'gateway', 'build']);
+    await openStep(page, 'Database');
+    await page.getByRole('checkbox', { name: successorName, exact: true }).check();
+  } else await acceptAnew(page, facts, successorName);
   if (onCeph) {
     await openStep(page, 'Storage');
-    await page.getByRole('checkbox', { name: 'web-c', exact: true }).check();
-    await giveDisk(page, 'web-c');
+    await (removes
+      ? page.getByRole('checkbox', { name: successorName, exact: true }).check()
+      : dropDisk(page, lostName));
+    await giveDisk(page, successorName);
   }
   await saved(page);
   await review(page);
-  await expect(page.getByText(/^Rainbond’s gateways all start again at once/)).toBeVisible();
+  await expect(page.getByText(/^Rainbond’s gateways all start again at once/)).toHaveCount(removes ? 1 : 0);
   await picture(page, 'lab-add-gateway-en-light');
   await whileUsed('a gateway joins', async () => {
     await install(page);
@@ -402,9 +412,9 @@ test('an empty machine takes its place, and copies the databases from the others
     await rainbondRuns(page, 20);
   });
   facts = { ...facts, hosts: [...facts.hosts.filter(({ name }) => name !== lostName), successor] };
-  expect(await lab.nodes(stays)).toEqual(ready([...survivors, 'web-c']));
+  expect(await lab.nodes(stays)).toEqual(ready(afterwards));
   await wholeGroup(facts);
-  expect(await gateways()).toEqual([...survivors, 'web-c']);
+  expect(await gateways()).toEqual(afterwards);
   expect(await (await fetch(`http://${address}:7070`)).text()).toContain('rbd-app-ui');
 });
 
@@ -414,7 +424,7 @@ test('all hosts lose their power, and the platform comes back by itself with eve
   await withoutPower(facts.hosts.map(labName), () => expect.poll(() => lab.apiReady(facts)).toBe(false));
   await nothingLost(writer);
   await wholeGroup(facts);
-  await expect.poll(() => lab.nodes(stays)).toEqual(ready([...survivors, 'web-c']));
+  await expect.poll(() => lab.nodes(stays)).toEqual(ready(afterwards));
   // An API server asks the etcd of its own host alone.
   for (const { address } of facts.hosts) await expect.poll(() => lab.apiReady({ ...facts, vip: address })).toBe(true);
   await expect(async () => {
