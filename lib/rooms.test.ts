@@ -109,11 +109,13 @@ test('imports go one way between rooms', () => {
   expect(wrong).toEqual([]);
 });
 
-test('rooms ask a service’s traits, not its name', () => {
-  const general = ['none', 'built-in', 'external', 'kubernetes', 'storage-class'];
-  const names = sections.flatMap((section) => [...choices[section]]).filter((kind) => !general.includes(kind));
-  const asked = new RegExp(`(kind [!=]==|case) '(${names.join('|')})'`);
-  // These translate other programs' files, propose one choice, or are done to one service.
-  const mayAsk = /^lib\/(modules|plan\/(import|export|availability\/remedies)|operations\/[a-z-]+-(mysql|nfs))\//;
+test('rooms ask a module’s traits, not its name', () => {
+  const general = ['none', 'built-in', 'external', 'kubernetes', 'storage-class', 'existing'];
+  const slots = [...sections, 'distribution', 'network', 'rainbond'] as const;
+  const names = slots.flatMap((slot) => [...choices[slot]]).filter((kind) => !general.includes(kind));
+  const asked = new RegExp(`((kind|distribution|cni) [!=]==|case) '(${names.join('|')})'`);
+  // These translate other programs' files, propose one choice, make samples, or are done to one service.
+  const mayAsk =
+    /^lib\/(modules|plan\/(import|export|availability\/remedies)|plan\/samples|operations\/[a-z-]+-(mysql|nfs))[/.]/;
   expect(files.filter((file) => !mayAsk.test(file) && asked.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

@@ -117,7 +117,7 @@ function Contents({ index }: { index: BundleIndex }) {
     ['Kubernetes', versions.kubernetes],
     ['containerd', versions.containerd],
     ['CNI', versions.cniPlugins],
-    ['flannel', versions.flannel],
+    ...Object.entries(versions.networks),
     ['etcd', versions.etcd],
     ['CoreDNS', versions.coredns],
     ['pause', versions.pause],

@@ -1,8 +1,8 @@
 'use client';
 import { useTranslations } from 'next-intl';
-import { firstNetwork, onExistingCluster } from '@/lib/modules/of-plan';
+import { choices } from '@/lib/modules/choices';
+import { componentsOf, firstNetwork, onExistingCluster } from '@/lib/modules/of-plan';
 import { bundleVersions } from '@/lib/plan/bundle-versions';
-import type { Component } from '@/lib/plan/component-releases';
 import { isKubeadmCluster } from '@/lib/plan/kubeadm-cluster';
 import type { Plan } from '@/lib/plan/schema';
 import { ComponentFields } from './component-fields';
@@ -18,12 +18,13 @@ type Kubernetes = Plan['kubernetes'];
 /** Step 3: which Kubernetes, its ranges, and what goes past our choices into its own configuration. */
 export function KubernetesSection() {
   const t = useTranslations('editor.kubernetes');
+  const modules = useTranslations('modules.distribution');
   const plan = usePlan();
   const { edit, bundle, readOnly } = useEditor();
   const { kubernetes } = plan;
   const existing = onExistingCluster(plan);
   const bundled = bundle.reading?.index ? bundleVersions(bundle.reading.index).kubernetes : null;
-  const fetched = componentsFetched(plan);
+  const fetched = componentsOf(plan);
   const set = (change: Partial<Kubernetes>, field: string) =>
     edit((now) => ({ ...now, kubernetes: { ...now.kubernetes, ...change } }), field && `kubernetes.${field}`);
   return (
@@ -33,10 +34,11 @@ export function KubernetesSection() {
         value={kubernetes.distribution}
         disabled={readOnly}
         onChange={(distribution) => set({ distribution, cni: firstNetwork({ kubernetes: { distribution } }) }, '')}
-        choices={[
-          { value: 'kubeadm', name: 'kubeadm', text: t('kubeadm') },
-          { value: 'existing', name: t('existing'), text: t('existingText') },
-        ]}
+        choices={choices.distribution.map((value) => ({
+          value,
+          name: modules(`${value}.name`),
+          text: modules(`${value}.text`),
+        }))}
       />
       {existing && <ExistingClusterFields set={set} />}
       <TwoFields>
@@ -62,12 +64,6 @@ export function KubernetesSection() {
       {fetched.length > 0 && <ComponentFields components={fetched} />}
     </>
   );
-}
-
-/** A cluster that exists needs helm alone, and only from a bundle. */
-function componentsFetched(plan: Plan): Component[] {
-  if (onExistingCluster(plan)) return plan.artifacts.kind === 'bundle' ? ['helm'] : [];
-  return ['containerd', 'runc', 'cniPlugins', 'flannel', 'helm'];
 }
 
 type SetKubernetes = (change: Partial<Kubernetes>, field: string) => void;

@@ -57,7 +57,7 @@ test('releases that the plan names are fetched in place of the table’s', () =>
   expect(images.map(({ name }) => name)).toContain('ghcr.io/flannel-io/flannel:v0.28.99');
 
   const manifest = 'kind: DaemonSet\nspec: {a: {image: ghcr.io/flannel-io/flannel:v0.28.99}}\n';
-  const real = withManifestImages({ files, images, packages: [] }, manifest).images.map(({ name }) => name);
+  const real = withManifestImages({ files, images, packages: [] }, () => manifest).images.map(({ name }) => name);
   expect(real.filter((name) => name.includes('flannel'))).toEqual(['ghcr.io/flannel-io/flannel:v0.28.99']);
 });
 
@@ -159,7 +159,7 @@ test('a host that was never looked at adds nothing', () => {
 
 test('images are those that flannel’s manifest really names', () => {
   const manifest = 'kind: DaemonSet\nspec: {a: {image: ghcr.io/flannel-io/flannel:v0.28.11}, b: {image: other:2}}\n';
-  const names = withManifestImages(listOf(), manifest).images.map(({ name }) => name);
+  const names = withManifestImages(listOf(), () => manifest).images.map(({ name }) => name);
   expect(names.filter((name) => name.includes('flannel'))).toEqual(['ghcr.io/flannel-io/flannel:v0.28.11']);
   expect(names).toContain('docker.io/library/other:2');
   expect(names).toContain('registry.k8s.io/pause:3.10.2');

@@ -1,5 +1,11 @@
-import { flannelImage } from '@/lib/modules/network/flannel/traits';
-import { chosenTraits, imagesOfChoices, lineOf, onExistingCluster } from '@/lib/modules/of-plan';
+import {
+  chosenTraits,
+  distributionOf,
+  imagesOfChoices,
+  lineOf,
+  networks,
+  onExistingCluster,
+} from '@/lib/modules/of-plan';
 import { artifactSource } from '@/lib/plan/artifact-source';
 import { chartSourceOf } from '@/lib/plan/chart-source';
 import { releaseFor } from '@/lib/plan/component-releases';
@@ -36,7 +42,7 @@ function programsOf(plan: Plan, architecture: string): WantedFile[] {
   const containerdFile = `containerd-static-${containerd}-linux-${architecture}.tar.gz`;
   const cniFile = `cni-plugins-linux-${architecture}-v${cniPlugins}.tgz`;
   return [
-    ...['kubeadm', 'kubelet', 'kubectl'].map((name) =>
+    ...distributionOf(plan).programs.map((name) =>
       beside(
         `kubernetes/${version}/${architecture}/${name}`,
         `https://dl.k8s.io/release/${version}/bin/linux/${architecture}/${name}`,
@@ -132,14 +138,18 @@ export function listArtifacts(plan: Plan, facts: FactsByHost): ArtifactList {
 }
 
 /**
- * The list once flannel's manifest was read: with the images that it really names, in the place of those that it was thought to.
+ * The list once the pod network's manifest was read: with the images that it really names, in the place of those that it was thought to.
  *
- * @param manifest its text, where there is one
+ * @param textOf of a file of the bundle, where it is there
  */
-export function withManifestImages(list: ArtifactList, manifest: string | undefined): ArtifactList {
-  const [thought] = list.images.filter(({ name }) => flannelImage.test(name));
-  if (!thought || manifest === undefined) return list;
-  const others = list.images.filter(({ name }) => !flannelImage.test(name));
-  const found = manifestImages(manifest).map((name) => ({ name, architectures: thought.architectures }));
-  return { ...list, images: [...others, ...found] };
+export function withManifestImages(list: ArtifactList, textOf: (path: string) => string | undefined): ArtifactList {
+  let { images } = list;
+  for (const { manifest } of networks()) {
+    const thought = images.find(({ name }) => manifest.images.test(name));
+    const text = textOf(manifest.path);
+    if (!thought || text === undefined) continue;
+    const found = manifestImages(text).map((name) => ({ name, architectures: thought.architectures }));
+    images = [...images.filter(({ name }) => !manifest.images.test(name)), ...found];
+  }
+  return { ...list, images };
 }

@@ -1,5 +1,6 @@
 import type { HolderId, Requirement } from '@/lib/plan/availability/requirement';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
+import type { Component } from '@/lib/plan/component-releases';
 import type { FactsByHost } from '@/lib/plan/facts';
 import type { toolsOfStep } from '@/lib/plan/host-packages';
 import type { HostPort } from '@/lib/plan/host-ports';
@@ -165,6 +166,12 @@ export type RainbondTraits<C = Rainbond> = {
   containers?(plan: Plan, chosen: C, hasClass: boolean): number;
   /** Its install ends with a pull from the built-in registry on every node. */
   provesRegistry?: true;
+  /** Its operator gives the built-in registry a login that everybody knows, unless it is told another. */
+  knownRegistryLogin?: true;
+  /** Releases before this one stop all gateways at once to replace them; absent: none does. */
+  gatewaysInTurn?: string;
+  /** A newer release comes by the upgrade, and not by an install. */
+  upgrades?: true;
 };
 
 export type RainbondSteps = {
@@ -176,6 +183,9 @@ export type RainbondSteps = {
 export type DistributionTraits = {
   /** Slipway makes the cluster, and can change it later: versions, certificates, etcd, hosts. */
   made: boolean;
+  /** Programs that it takes with the version of Kubernetes, and those that have releases of their own. */
+  programs: readonly string[];
+  components: readonly Component[];
   /** Where a control plane has the kubeconfigs of its administrator and its kubelet, the manifests of its static pods, and its certificates. */
   paths: Record<'adminKubeconfig' | 'kubeletKubeconfig' | 'manifests' | 'pki', string>;
   /** Files of a control plane with which a client may ask its etcd: CA, certificate and key, with blanks between. */
@@ -184,7 +194,18 @@ export type DistributionTraits = {
   containerd(version: string): { run: string; ctr: string; registries: string };
 };
 
-export type NetworkTraits = Common<unknown>;
+export type NetworkTraits = Common<unknown> & {
+  /** Under this name a plan may give its release; its image is called so too. */
+  component: Component;
+  /** Where its manifest lies in a bundle, and its images, whatever their release. */
+  manifest: { path: string; images: RegExp };
+  namespace: string;
+  /** Patterns of the interfaces that it makes, and how its chains of iptables begin. */
+  interfaces: readonly string[];
+  chains: string;
+  /** Its packets come back the way they went, so that a strict `rp_filter` lets them pass. */
+  symmetric?: true;
+};
 
 /** Of storage: what reads and writes need, and what the data needs; null where there is none. */
 export type StorageNeeds = { io: Requirement[]; data: Requirement[] };

@@ -1,3 +1,4 @@
+import type { Component } from '@/lib/plan/component-releases';
 import type { Plan, PlanHost, Rainbond, Role, ServiceRole } from '@/lib/plan/schema';
 import { choices, type Section, sections } from './choices';
 import { traits } from './lists/traits';
@@ -28,10 +29,25 @@ export const installsNetwork = ({ kubernetes }: Plan): boolean => kubernetes.cni
 /** In the order of the choices. */
 export const distributions = (): DistributionTraits[] => Object.values(traits.distribution);
 
-const networks: Listed<NetworkTraits> = traits.network;
+/** The pod network that the plan installs. */
+export const networkOf = ({ kubernetes }: Pick<Plan, 'kubernetes'>): NetworkTraits | undefined =>
+  (traits.network as Listed<NetworkTraits>)[kubernetes.cni];
+/** Also a cluster that exists may have one of them. */
+export const networks = (): NetworkTraits[] => Object.values(traits.network);
+/** How chains of iptables begin that kube-proxy, the pod networks and CNI's plugins write. */
+export const clusterChains = (): string[] => ['KUBE-', ...networks().map(({ chains }) => chains), 'CNI-'];
+
+/** What is fetched in a release of its own. A cluster that exists needs helm alone, and only from a bundle. */
+export function componentsOf(plan: Plan): Component[] {
+  const { made, components } = distributionOf(plan);
+  const network = networkOf(plan);
+  if (!made) return plan.artifacts.kind === 'bundle' ? ['helm'] : [];
+  return [...components, ...(network ? [network.component] : []), 'helm'];
+}
+
 /** All that the plan has chosen, with what is known of it; each takes its own choice only. */
 export const chosenTraits = (plan: Plan) => [
-  { chosen: {} as never, traits: networks[plan.kubernetes.cni] ?? ({} as NetworkTraits) },
+  { chosen: {} as never, traits: networkOf(plan) ?? ({} as NetworkTraits) },
   ...sections.map((section) => ({ chosen: plan[section] as never, traits: traitsOf(section, plan[section].kind) })),
 ];
 

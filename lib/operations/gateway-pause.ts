@@ -1,10 +1,14 @@
+import { lineOf } from '@/lib/modules/of-plan';
 import { releaseName } from '@/lib/plan/rainbond-releases';
-import { hostsWithRole, type Plan } from '@/lib/plan/schema';
+import { hostsWithRole, type Plan, type Rainbond } from '@/lib/plan/schema';
 import { isAtLeast } from '@/lib/plan/version';
 import type { Said } from './prepared';
 
-/** Its operator replaces gateways one at a time (`controllers/handler/apigateway.go`); earlier ones of 6.x stop all of them first. */
-export const gatewaysInTurn = '6.9.6';
+/** Whether that release's operator replaces gateways one at a time. */
+export function gatewaysInTurn({ kind }: Rainbond, release: string): boolean {
+  const since = lineOf(kind).gatewaysInTurn;
+  return since === undefined || isAtLeast(release, since) === true;
+}
 
 const gatewaysOf = (plan: Plan) => hostsWithRole(plan, 'gateway').map(({ name }) => name);
 
@@ -14,7 +18,7 @@ export function gatewayPause(before: Plan, after: Plan): Said[] {
   if (rainbond.kind === 'none' || before.rainbond.kind === 'none') return [];
   const [old, now] = [gatewaysOf(before), gatewaysOf(after)];
   if (old.join() === now.join()) return [];
-  const inTurn = rainbond.kind !== '6.x' || isAtLeast(releaseName(rainbond), gatewaysInTurn);
+  const inTurn = gatewaysInTurn(rainbond, releaseName(rainbond));
   const stay = now.filter((name) => old.includes(name)).length;
   return [{ text: inTurn && stay > 1 ? 'review.gatewaysInTurn' : 'review.gatewaysTogether' }];
 }

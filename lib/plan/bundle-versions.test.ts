@@ -8,7 +8,7 @@ test('versions are read from file names and image tags', () => {
     components: { 'kube-controller-manager': 'v1.36.3', 'kube-scheduler': 'v1.36.3', 'kube-proxy': 'v1.36.3' },
     containerd: '2.3.7',
     cniPlugins: 'v1.9.1',
-    flannel: 'v0.28.10',
+    networks: { flannel: 'v0.28.10' },
     pause: '3.10.2',
     etcd: '3.6.8-0',
     coredns: 'v1.14.2',

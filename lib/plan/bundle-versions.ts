@@ -1,4 +1,6 @@
+import { distributionOf, networkOf, networks } from '@/lib/modules/of-plan';
 import type { BundleIndex } from './bundle-index';
+import type { Component } from './component-releases';
 import { fullImageName } from './full-image-name';
 import { kubeadmImageNames, manifestImages } from './kubernetes-images';
 import type { Plan } from './schema';
@@ -11,7 +13,8 @@ export type BundleVersions = {
   components: Record<string, string>;
   containerd: string | null;
   cniPlugins: string | null;
-  flannel: string | null;
+  /** Of the pod networks that it has, by their components. */
+  networks: Partial<Record<Component, string>>;
   /** Tag of the pause image, such as 3.10. */
   pause: string | null;
   etcd: string | null;
@@ -39,7 +42,12 @@ export function bundleVersions(index: BundleIndex): BundleVersions {
     // of two builds the runbook takes the static one
     containerd: captured(paths, containerdFile('static-')) ?? captured(paths, containerdFile('')),
     cniPlugins: captured(paths, /^cni-plugins-linux-[a-z0-9]+-(v[\d.]+\d)/),
-    flannel: tagOf(tags, 'flannel'),
+    networks: Object.fromEntries(
+      networks().flatMap(({ component }) => {
+        const tag = tagOf(tags, component);
+        return tag === null ? [] : [[component, tag]];
+      }),
+    ),
     pause: tagOf(tags, 'pause'),
     etcd: tagOf(tags, 'etcd'),
     coredns: tagOf(tags, 'coredns'),
@@ -59,13 +67,13 @@ export function missingParts(index: BundleIndex, plan: Plan): string[] {
   const kubernetes = tagOf(tags, 'kube-apiserver') ?? plan.kubernetes.version;
   // A bundle of another Kubernetes has other tags: that it is another is what has to be said.
   const exact = kubernetes === plan.kubernetes.version ? kubeadmImageNames(plan) : [];
-  const flannel = plan.kubernetes.cni === 'flannel';
-  const manifest = Object.keys(index.manifests).find((path) => path.includes('flannel'));
+  const network = networkOf(plan);
+  const manifest = network && Object.keys(index.manifests).find((path) => path.includes(network.component));
   const names = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
   if (exact.length === 0) names.push('etcd', 'coredns', 'pause');
-  if (flannel) exact.push(...manifestImages(index.manifests[manifest ?? ''] ?? ''));
+  if (network) exact.push(...manifestImages(index.manifests[manifest ?? ''] ?? ''));
   const wanted: [string, boolean][] = [
-    ...missingPrograms(paths, kubernetes),
+    ...missingPrograms(plan, paths, kubernetes),
     [
       'containerd-<version>-linux-<arch>.tar.*',
       paths.some((path) => /^containerd-(static-)?[\d.]+.*-linux-/.test(path)),
@@ -75,21 +83,23 @@ export function missingParts(index: BundleIndex, plan: Plan): string[] {
     ...names.map((name): [string, boolean] => [`images/: ${name}`, tagOf(tags, name) !== null]),
     ...exact.map((name): [string, boolean] => [`images/: ${name}`, full.has(name)]),
   ];
-  if (flannel) wanted.push(['manifests/kube-flannel.yml', manifest !== undefined]);
+  if (network) wanted.push([network.manifest.path, manifest !== undefined]);
   return wanted.filter(([, present]) => !present).map(([part]) => part);
 }
 
-/** kubeadm, kubectl and kubelet: in one archive, or each by itself where one of them is. */
-function missingPrograms(paths: string[], version: string): [string, boolean][] {
+/** The distribution's programs: in one archive, or each by itself where one of them is. */
+function missingPrograms(plan: Plan, paths: string[], version: string): [string, boolean][] {
   const own = paths.filter((path) => path.startsWith(`kubernetes/${version}/`)).map((path) => path.split('/').at(-1));
   if (own.length === 0)
     return [
       ['kubernetes-node-linux-<arch>.tar.*', paths.some((path) => /^kubernetes-(node|server)-linux-/.test(path))],
     ];
-  return ['kubeadm', 'kubectl', 'kubelet'].map((name) => [
-    `kubernetes/${version}/<arch>/${name}`,
-    own.some((file) => file === name || file?.startsWith(`${name}.`)),
-  ]);
+  return distributionOf(plan)
+    .programs.toSorted()
+    .map((name) => [
+      `kubernetes/${version}/<arch>/${name}`,
+      own.some((file) => file === name || file?.startsWith(`${name}.`)),
+    ]);
 }
 
 /** Tag of the image whose last path component is `name`: `registry.k8s.io/pause:3.10` → `3.10`. */

@@ -1,4 +1,3 @@
-import { flannelManifest } from '@/lib/modules/network/flannel/traits';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { fullImageName } from '@/lib/plan/full-image-name';
 import type { ArtifactList, WantedFile, WantedImage, WantedPackages } from '../artifact-list';
@@ -14,7 +13,7 @@ type File = BundleIndex['files'][number];
 
 /** What is missing of the list, and the files that nothing of it uses. A bundle that was made by hand may have a file in another form. */
 export function compareBundle(list: ArtifactList, index: BundleIndex): { gaps: Gap[]; unused: File[] } {
-  const { files, images, packages } = withManifestImages(list, index.manifests[flannelManifest]);
+  const { files, images, packages } = withManifestImages(list, (path) => index.manifests[path]);
   const used = new Set<string>(['images/oci-layout', 'images/index.json']);
   const gaps = [
     ...files.flatMap((file) => gapOfFile(file, index, used)),

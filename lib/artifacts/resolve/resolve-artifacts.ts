@@ -1,4 +1,3 @@
-import { flannelManifest } from '@/lib/modules/network/flannel/traits';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import type { ArtifactList, Download } from '../artifact-list';
 import { type Failure, FetchError } from '../fetch/failure';
@@ -88,7 +87,7 @@ export async function resolveArtifacts(
   const [images, packages] = await Promise.all([
     Promise.all(Array.from({ length: atOnce }, work)).then(async () => {
       // Which images the pod network wants, only its manifest knows.
-      const wanted = withManifestImages(list, files.find((file) => file?.path === flannelManifest)?.text).images;
+      const wanted = withManifestImages(list, (path) => files.find((file) => file?.path === path)?.text).images;
       const found = await resolveImages(wanted, request, { signal }).catch(caught);
       step(list.images.length);
       return found;

@@ -2,7 +2,7 @@ import { apiAddress } from '@/lib/cluster/ask-api';
 import { askCluster } from '@/lib/cluster/open-reader';
 import { HostError } from '@/lib/hosts/error';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
-import { distributionOf } from '@/lib/modules/of-plan';
+import { distributionOf, lineOf } from '@/lib/modules/of-plan';
 import { firstControlPlane } from '@/lib/plan/helm-host';
 import { releaseName } from '@/lib/plan/rainbond-releases';
 import { internalAddressOf, type Plan } from '@/lib/plan/schema';
@@ -57,7 +57,7 @@ async function otherAddress(planId: string, before: Plan, plan: Plan): Promise<B
 
 /** An older release is installed: that is the way back from an upgrade. So is a patch of 5.17, which no upgrade brings. */
 async function newerRainbond(planId: string, before: Plan, { rainbond }: Plan): Promise<BeyondInstall | null> {
-  if (rainbond.kind !== '6.x' || before.rainbond.kind === 'none') return null;
+  if (rainbond.kind === 'none' || !lineOf(rainbond.kind).upgrades || before.rainbond.kind === 'none') return null;
   const wanted = releaseName(rainbond);
   if (isAtLeast(releaseName(before.rainbond), wanted) !== false) return null;
   const found = (await askCluster(planId, lookAtRainbond))?.running?.oldest;

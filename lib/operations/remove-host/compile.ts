@@ -4,7 +4,7 @@ import { placeOf } from '@/lib/modules/distribution/kubeadm/kubeadm-config';
 import { instancesOf, keepalived } from '@/lib/modules/entry/keepalived/host';
 import { vipsOf } from '@/lib/modules/entry/of-plan';
 import type { EntryContext } from '@/lib/modules/module';
-import { distributionOf, groupsOf } from '@/lib/modules/of-plan';
+import { clusterChains, distributionOf, groupsOf } from '@/lib/modules/of-plan';
 import { etcdHostsOf, etcdMembers } from '@/lib/plan/etcd-layout';
 import type { FactsByHost } from '@/lib/plan/facts';
 import { firstControlPlane } from '@/lib/plan/helm-host';
@@ -325,7 +325,7 @@ function clean(plan: Plan, host: PlanHost, data: string): Draft {
     observe: `[ ! -e ${kubeletKubeconfig} ] && [ -z "$(ls -A ${manifests} 2> /dev/null)" ]${member && ` && [ ! -e ${member} ]`} || exit 1
 # the last that is removed
 ! grep -q '^# slipway begin$' /etc/hosts || [ "$(sed -n '/^# slipway begin$/,/^# slipway end$/p' /etc/hosts | grep -vc '^#')" -le 1 ] || exit 1`,
-    act: script('clean', { data, name: host.name, prefixes: 'KUBE-|FLANNEL-|CNI-' }),
+    act: script('clean', { data, name: host.name, prefixes: clusterChains().join('|') }),
     verify: `for path in ${kubeletKubeconfig} ${manifests}/etcd.yaml ${member}; do
   [ ! -e "$path" ] || { echo "$path is still there" >&2; exit 1; }
 done

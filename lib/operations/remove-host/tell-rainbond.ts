@@ -1,3 +1,4 @@
+import { rainbondOf } from '@/lib/modules/of-plan';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { namespace } from '@/lib/runbook/rainbond/names';
 import { keptGateways } from '@/lib/runbook/rainbond/operator';
@@ -21,7 +22,7 @@ export function tellRainbond(
   away: string[],
 ): Omit<StepDraft, 'needs'> | null {
   const { rainbond, etcd } = after;
-  const asked = rainbond.kind === '5.17' && etcd.kind === 'kubernetes' && host.roles.includes('control-plane');
+  const asked = rainbondOf(after).etcd && etcd.kind === 'kubernetes' && host.roles.includes('control-plane');
   const known = ['gateway', 'build'].some((role) => (host.roles as string[]).includes(role));
   if (rainbond.kind === 'none' || !(known || asked)) return null;
   const nodes = after.hosts.map((each) => ({

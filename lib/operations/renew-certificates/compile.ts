@@ -1,5 +1,5 @@
 import { etcdKey } from '@/lib/modules/distribution/kubeadm/etcd-hosts';
-import { distributionOf } from '@/lib/modules/of-plan';
+import { distributionOf, rainbondOf } from '@/lib/modules/of-plan';
 import { etcdHostsOf, hasForeignEtcd } from '@/lib/plan/etcd-layout';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { adminKubeconfig } from '@/lib/runbook/kubernetes/kubeconfig';
@@ -157,10 +157,10 @@ echo 'The kubelet has a certificate that is valid'`,
 
 /** For Rainbond 5.17 on Kubernetes' etcd, which has a copy of a certificate. @param renewed steps that made new ones, the last at the end */
 export function copyForRainbond(plan: Plan, renewed: Step[]): Step[] {
-  const { rainbond, etcd } = plan;
+  const { etcd } = plan;
   const { pki } = distributionOf(plan).paths;
   const [first] = renewed;
-  if (!first || rainbond.kind !== '5.17' || etcd.kind !== 'kubernetes') return [];
+  if (!first || !rainbondOf(plan).etcd || etcd.kind !== 'kubernetes') return [];
   return [
     step({
       action: 'renew-rainbond-etcd',

@@ -1,4 +1,4 @@
-import { distributionOf } from '@/lib/modules/of-plan';
+import { distributionOf, networks } from '@/lib/modules/of-plan';
 import { etcdHostsOf, etcdMembers } from '@/lib/plan/etcd-layout';
 import { firstControlPlane } from '@/lib/plan/helm-host';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
@@ -121,6 +121,9 @@ etcd_votes ${member}`,
         act: script('proof', {
           addresses: planes.map(internalAddressOf).join(' '),
           lost: apart ? '' : lost.map(({ name }) => name).join(' '),
+          networks: networks()
+            .map(({ namespace }) => namespace)
+            .join(' '),
         }),
         verify: `${waitFor}
 wait_for 90 'the API' kubectl get --raw /readyz

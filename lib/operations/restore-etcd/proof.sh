@@ -2,6 +2,7 @@
 # Writes through one API server and reads through each, then restarts what may remember later revisions.
 : "${addresses?of the restored control planes, with spaces between}"
 : "${lost?names of control planes that are lost, with spaces between}"
+: "${networks?namespaces of pod networks, with spaces between}"
 . lib/runbook/wait-for.sh
 
 proof=slipway-restore-proof written=$(date -u +%Y-%m-%dT%H:%M:%SZ)
@@ -26,7 +27,7 @@ again() { # NAMESPACE KIND…
   [ -z "$names" ] || printf '%s\n' "$names" | xargs kubectl -n "$1" rollout restart
 }
 again kube-system daemonset/kube-proxy deployment/coredns
-again kube-flannel daemonset
+for namespace in $networks; do again "$namespace" daemonset; done
 again rbd-system deployment/rainbond-operator
 echo 'Nodes as the snapshot knows them:'
 kubectl get nodes

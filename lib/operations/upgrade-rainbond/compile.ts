@@ -1,4 +1,5 @@
 import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
+import { onExistingCluster } from '@/lib/modules/of-plan';
 import { releaseImages } from '@/lib/modules/rainbond/6.x/traits';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { bundleVersions } from '@/lib/plan/bundle-versions';
@@ -94,7 +95,7 @@ const withoutStorage = (plan: Plan): Plan => ({ ...plan, storage: { kind: 'none'
 const idOf = ({ id }: Step): string => id;
 
 function targetOf(plan: Plan, facts: FactsByHost, bundle: BundleIndex): RainbondTarget {
-  if (plan.kubernetes.distribution === 'existing') return existingTarget(plan, facts, bundle);
+  if (onExistingCluster(plan)) return existingTarget(plan, facts, bundle);
   // Hosts have what packages bring: whether they can decompress is in their facts.
   const files = bundle.files.filter(({ path }) => !path.startsWith('packages/'));
   // Nothing of Kubernetes is installed: the bundle may have its next version already.

@@ -3,7 +3,6 @@ import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { likelyImages } from '@/lib/plan/needed-images';
 import { registryHostOf } from '@/lib/plan/rainbond-images';
 import { hostsWithRole, type Plan, type Rainbond } from '@/lib/plan/schema';
-import { isAtLeast } from '@/lib/plan/version';
 import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { gatewaysInTurn } from '../gateway-pause';
@@ -76,7 +75,7 @@ export function risksOf(about: Pick<Upgrading, 'plan' | 'rainbond' | 'found' | '
 
 function awaySaid({ plan, rainbond, version }: Upgrading): Said[] {
   const gateways = hostsWithRole(plan, 'gateway').length;
-  const inTurn = gateways > 1 && isAtLeast(version, gatewaysInTurn);
+  const inTurn = gateways > 1 && gatewaysInTurn(rainbond, version);
   return [
     ...(rainbond.console ? [line('away.console', { count: rainbond.consoleReplicas })] : []),
     line(inTurn ? 'away.inTurn' : 'away.together', { count: gateways }),

@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { listArtifacts } from '@/lib/artifacts/list-artifacts';
 import { installedOf } from '@/lib/cluster/installed';
+import { lineOf, onExistingCluster } from '@/lib/modules/of-plan';
 import { emptyBundle } from '@/lib/plan/bundle-index';
 import { releaseName } from '@/lib/plan/rainbond-releases';
 import { withVersions } from '@/lib/plan/with-versions';
@@ -29,7 +30,7 @@ export async function prepareRainbondUpgrade(planId: string, asked: Form): Promi
   const { rainbond: before, kubernetes } = installed.plan;
   const { rainbond } = newest;
   if (before.kind === 'none') return refuse('no-rainbond');
-  if (before.kind === '5.17') return refuse('old-line', { found: releaseName(before) });
+  if (!lineOf(before.kind).upgrades) return refuse('old-line', { found: releaseName(before) });
   // The plan's release is what a person wishes for; the upgrade brings it.
   const { version: chart, installVersion } = before;
   const changes = uninstalledChanges(installed, withVersions(newest, { rainbond: { version: chart, installVersion } }));
@@ -53,7 +54,7 @@ export async function prepareRainbondUpgrade(planId: string, asked: Form): Promi
     return refuse('no-such-version', { version, versions: fit.join(', ') || '-', found }, known);
 
   const plan = withRelease(newest, version);
-  const pullsAll = newest.kubernetes.distribution === 'existing' && !bundle;
+  const pullsAll = onExistingCluster(newest) && !bundle;
   const supplies: Supplies =
     bundle ??
     (pullsAll

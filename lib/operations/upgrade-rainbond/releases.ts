@@ -11,9 +11,9 @@ export type Running = { oldest: string; newest: string };
 
 /** The plan with the chart and the images of a release; as it is where it names this one itself, perhaps with images of its own. */
 export const withRelease = (plan: Plan, release: string): Plan =>
-  plan.rainbond.kind !== 'none' && releaseName(plan.rainbond) === release
+  plan.rainbond.kind === 'none' || releaseName(plan.rainbond) === release
     ? plan
-    : withVersions(plan, { rainbond: versionsByName('6.x', release) });
+    : withVersions(plan, { rainbond: versionsByName(plan.rainbond.kind, release) });
 
 /** @param bundle null where the console or the hosts fetch what is needed */
 export function availableReleases(plan: Plan, rainbond: Rainbond, bundle: BundleIndex | null): string[] {
@@ -22,7 +22,7 @@ export function availableReleases(plan: Plan, rainbond: Rainbond, bundle: Bundle
     tags.flatMap((tag) => (tag.startsWith(operator) ? (/:v(6[\d.]+\d)-release$/.exec(tag)?.[1] ?? []) : [])),
   );
   // A bundle without any of Rainbond's images: hosts pull them from a registry of the site.
-  const known = bundled.length > 0 ? bundled : lineOf('6.x').releases.map(({ release }) => release);
+  const known = bundled.length > 0 ? bundled : lineOf(rainbond.kind).releases.map(({ release }) => release);
   // A person may know a newer one, or have images of their own.
   const all = new Set([...known, ...(releaseOf(rainbond) ? [] : [releaseName(rainbond)])]);
   const hasChart = (release: string) => {

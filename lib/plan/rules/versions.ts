@@ -1,4 +1,4 @@
-import { distributionOf, lineOf } from '@/lib/modules/of-plan';
+import { componentsOf, lineOf } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { bundleVersions } from '@/lib/plan/bundle-versions';
 import type { Component } from '@/lib/plan/component-releases';
@@ -8,18 +8,15 @@ import { isAtLeast, kubernetesMinor } from '@/lib/plan/version';
 
 /** What a bundle has of each; runc's file doesn't say. */
 function bundled(index: BundleIndex, component: Component): string | null {
-  return component === 'runc' ? null : (bundleVersions(index)[component]?.replace(/^v/, '') ?? null);
+  const { containerd, cniPlugins, helm, networks } = bundleVersions(index);
+  return { runc: null, containerd, cniPlugins, helm, ...networks }[component]?.replace(/^v/, '') ?? null;
 }
 
 /** Releases that were typed in place of the table's: whether they can be used, and are what an install takes. */
 export const planVersionsComponents = rule('plan.versions.components', 'kubernetes', ({ plan, bundle }): Found[] => {
   const { components = {}, version: kubernetes } = plan.kubernetes;
   const index = plan.artifacts.kind === 'bundle' ? bundle?.index : null;
-  const { made } = distributionOf(plan);
-  // helm alone is fetched for a cluster that exists, and only into a bundle.
-  const used: Component[] = made ? ['containerd', 'runc', 'cniPlugins', 'flannel'] : [];
-  if (made || plan.artifacts.kind === 'bundle') used.push('helm');
-  return used.flatMap((component): Found[] => {
+  return componentsOf(plan).flatMap((component): Found[] => {
     const found = components[component];
     if (found === undefined) return [];
     const say = (problem: string, severity: Found['severity'], needed: string): Found[] => [

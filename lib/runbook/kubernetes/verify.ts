@@ -1,4 +1,4 @@
-import { onExistingCluster } from '@/lib/modules/of-plan';
+import { networkOf, onExistingCluster } from '@/lib/modules/of-plan';
 import type { Plan } from '@/lib/plan/schema';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
@@ -30,7 +30,7 @@ ${stillHolds('proved')}`,
 /** For `verify-nodes.sh`. Where the pod network of a cluster that was there before runs isn't known: no node is Ready without it. */
 export const nodesParameters = ({ plan, hosts }: { plan: Plan; hosts: { name: string }[] }) => ({
   names: hosts.map(({ name }) => name).join(' '),
-  namespaces: onExistingCluster(plan) ? 'kube-system' : 'kube-system kube-flannel',
+  namespaces: onExistingCluster(plan) ? 'kube-system' : `kube-system ${networkOf(plan)?.namespace}`,
 });
 
 /** Every node of the plan Ready; every pod that belongs to the cluster itself Ready, CoreDNS and the pod network among them. */

@@ -1,3 +1,4 @@
+import { lineOf } from '@/lib/modules/of-plan';
 import type { Step } from '../runbook';
 import { stepId } from '../step';
 import { clusterStep } from './cluster-step';
@@ -6,9 +7,8 @@ import type { RainbondTarget } from './target';
 
 export const hubSecret = { name: 'slipway-hub', key: 'password' };
 
-/** Whether the operator makes the built-in registry with a login that everybody knows, unless it is told another (5.17 makes its own). */
 export const needsHubPassword = ({ plan, rainbond }: Pick<RainbondTarget, 'plan' | 'rainbond'>): boolean =>
-  rainbond.kind === '6.x' && plan.registry.kind === 'built-in';
+  lineOf(rainbond.kind).knownRegistryLogin === true && plan.registry.kind === 'built-in';
 
 /** The operator's variable, out of the secret: no password stands in the chart's values. */
 export const hubPasswordVariable = {

@@ -1,3 +1,4 @@
+import { lineOf } from '@/lib/modules/of-plan';
 import type { Step } from '../runbook';
 import { waitFor } from '../step';
 import { clusterStep } from './cluster-step';
@@ -90,7 +91,7 @@ pulled() {
  * which leaves the hosts files to the nodes' administrators.
  */
 export function rainbondRegistryProof(target: RainbondTarget, needs: string[]): Step | null {
-  if (target.plan.registry.kind !== 'built-in' || target.rainbond.kind !== '6.x') return null;
+  if (target.plan.registry.kind !== 'built-in' || !lineOf(target.rainbond.kind).provesRegistry) return null;
   const kept = proved(target, 'slipway-registry-proved');
   return clusterStep(target, {
     action: 'rainbond-registry-proof',

@@ -3,6 +3,9 @@ import kubeadm from '../kubeadm/traits';
 
 const traits: DistributionTraits = {
   made: false,
+  // For hosts that are added to it, and for its upgrade.
+  programs: kubeadm.programs,
+  components: [],
   // Most clusters are kubeadm's, and elsewhere these files are missing.
   paths: kubeadm.paths,
   // RKE2, K3s and RKE1.

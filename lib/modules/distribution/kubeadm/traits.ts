@@ -4,6 +4,8 @@ const pki = '/etc/kubernetes/pki';
 
 const traits: DistributionTraits = {
   made: true,
+  programs: ['kubeadm', 'kubelet', 'kubectl'],
+  components: ['containerd', 'runc', 'cniPlugins'],
   paths: {
     adminKubeconfig: '/etc/kubernetes/admin.conf',
     kubeletKubeconfig: '/etc/kubernetes/kubelet.conf',

@@ -5,8 +5,9 @@ import { after } from '@/lib/runbook/milestones';
 import { file, filesInPlace, step, stepId, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import type { NetworkSteps } from '../../module';
-import { flannelManifest as bundlePath } from './traits';
+import traits from './traits';
 
+const bundlePath = traits.manifest.path;
 const hostPath = '/var/lib/slipway/kube-flannel.yml';
 
 function manifestOf({ bundle }: Context): string {
@@ -107,6 +108,6 @@ echo 'flannel is ready on ${first.name}'`,
     deadlineSeconds: { act: 120, verify: 180 },
     estimateSeconds: 6,
   });
-  return { steps: [flannel], namespaces: ['kube-flannel'], probeImage: imageOf(context) };
+  return { steps: [flannel], namespaces: [traits.namespace], probeImage: imageOf(context) };
 };
 export default steps;

@@ -1,12 +1,15 @@
 import { releaseFor } from '@/lib/plan/component-releases';
 import type { NetworkTraits } from '../../module';
 
-/** Where its manifest lies in a bundle. */
-export const flannelManifest = 'manifests/kube-flannel.yml';
-/** Its images, whatever their release. */
-export const flannelImage = /^ghcr\.io\/flannel-io\/flannel(-cni-plugin)?:/;
+const manifest = { path: 'manifests/kube-flannel.yml', images: /^ghcr\.io\/flannel-io\/flannel(-cni-plugin)?:/ };
 
 const traits: NetworkTraits = {
+  component: 'flannel',
+  manifest,
+  namespace: 'kube-flannel',
+  interfaces: ['flannel*', 'cni*', 'veth*'],
+  chains: 'FLANNEL-',
+  symmetric: true,
   // As far as they can be known before the release's manifest was read. The second one, its CNI plugin, has numbers of its own.
   images: (_, plan) => [
     `ghcr.io/flannel-io/flannel:v${releaseFor(plan, 'flannel')}`,
@@ -14,7 +17,7 @@ const traits: NetworkTraits = {
   ],
   files: (_, plan) => {
     const release = `https://github.com/flannel-io/flannel/releases/download/v${releaseFor(plan, 'flannel')}`;
-    return [{ path: flannelManifest, url: `${release}/kube-flannel.yml` }];
+    return [{ path: manifest.path, url: `${release}/kube-flannel.yml` }];
   },
   nodePorts: [
     { port: 8472, protocol: 'udp', use: 'pods' }, // VXLAN

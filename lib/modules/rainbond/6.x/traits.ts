@@ -82,5 +82,9 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '6.x' }>> = {
     return once + local + replicated * replicas + placed + (console ? consoleReplicas : 0);
   },
   provesRegistry: true,
+  knownRegistryLogin: true,
+  // The operator's `controllers/handler/apigateway.go`.
+  gatewaysInTurn: '6.9.6',
+  upgrades: true,
 };
 export default traits;

@@ -1,3 +1,4 @@
+import { clusterChains } from '@/lib/modules/of-plan';
 import { type HostCheck, notRun, unreadable } from '../../check';
 import { checkScript } from '../../host-script';
 import { runsKubernetes } from '../applies';
@@ -5,7 +6,7 @@ import { hasEnd, saidAfter } from '../lines';
 import { leftover } from './leftover';
 
 /** Chains by who makes them. The install makes the first group anew; what the policies of other pod networks drop stays dropped. */
-const rewritten = ['KUBE-', 'FLANNEL-', 'CNI-'];
+const rewritten = clusterChains();
 const policies = ['cali-', 'CILIUM_', 'WEAVE-', 'KUBE-ROUTER-', 'KUBE-NWPLCY-', 'KUBE-POD-FW-'];
 const pattern = [...rewritten, ...policies].join('|');
 

@@ -1,4 +1,4 @@
-import { distributionOf } from '@/lib/modules/of-plan';
+import { distributionOf, networkOf } from '@/lib/modules/of-plan';
 import { osTableOf } from '@/lib/runbook/os-family';
 import { matchesWildcards } from '@/lib/text/wildcards';
 import { type CheckContext, finding, type HostCheck, passed, unreadable } from '../../check';
@@ -109,11 +109,10 @@ done`,
 
 const manager = ['NetworkManager.service'];
 const managerFile = '/etc/NetworkManager/conf.d/slipway-unmanaged.conf';
-/** What flannel makes, with a name that a pattern has to match. */
-const interfaces = ['flannel*', 'cni*', 'veth*'];
+/** A name that the pattern of an interface matches. */
 const exampleOf = (pattern: string) => pattern.replace('*', '0');
 
-const wantedOf = ({ plan }: CheckContext) => (plan.kubernetes.cni === 'flannel' ? interfaces : []);
+const wantedOf = ({ plan }: CheckContext) => networkOf(plan)?.interfaces ?? [];
 
 /** `interface-name:cali*` (NetworkManager.conf(5), “Device List Format”); `*` and `?` are the only signs used. */
 function matches(spec: string, name: string): boolean {

@@ -1,3 +1,4 @@
+import { networkOf } from '@/lib/modules/of-plan';
 import { overriddenKubeProxy } from '@/lib/plan/kubeadm-overrides';
 import type { Plan } from '@/lib/plan/schema';
 import {
@@ -160,8 +161,8 @@ const subjects: Subject[] = [
     id: 'sysctl.rp_filter',
     source: 'Embedded Cluster; Cilium “System Requirements”',
     keys: both('rp_filter'),
-    // 1 is what RHEL 8 and its relatives start with, and flannel's packets come back the way they went; with the others they don't.
-    says: (value, plan) => (value !== 1 ? null : plan.kubernetes.cni === 'flannel' ? 'warn' : 'risk'),
+    // 1 is what RHEL 8 and its relatives start with.
+    says: (value, plan) => (value !== 1 ? null : networkOf(plan)?.symmetric ? 'warn' : 'risk'),
     right: 2,
   },
   {
