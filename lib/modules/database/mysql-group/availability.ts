@@ -3,8 +3,8 @@ import { require, requireDisk } from '@/lib/plan/availability/requirements/requi
 import { quorum } from '@/lib/plan/quorum';
 import type { Availability } from '../../module';
 
-/** Without writes while another one takes over: measured from the kill of the primary's host to the next commit. */
-export const takeover = { from: 8, to: 10 };
+/** Without writes while another one takes over: measured from the kill of the primary's host to the next commit; beyond 10 s on overloaded hosts. */
+export const takeover = { from: 8, to: 12 };
 
 /** More than half of the members decide who writes. A commit is acknowledged when more than half have it. */
 const availability: Availability<'database', 'mysql-group'> = (plan) => {
