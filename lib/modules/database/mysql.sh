@@ -20,12 +20,14 @@ rolled_out() { # DAEMONSET: all of its pods are of the present manifest
   [ "$wanted ${updated:-0}" = "$read $of" ] || { echo "${updated:-0} of ${of:-0} pods of $1 have the present settings"; return 1; }
 }
 grouped() { # COUNT: as many members are in the group
-  local pod found=
+  local pod found most=0
   for pod in $(pods); do
-    found=$(sql "$pod" 2>&1 <<< "SELECT SUM(member_state = 'ONLINE') FROM performance_schema.replication_group_members") || continue
+    found=$(sql "$pod" 2> /dev/null <<< "SELECT SUM(member_state = 'ONLINE') FROM performance_schema.replication_group_members") || continue
     [ "$found" != "$1" ] || { echo "$1 members are in the group"; return; }
+    # one that is outside the group sees no member
+    [[ ! $found =~ ^[0-9]+$ ]] || most=$((found > most ? found : most))
   done
-  echo "${found:-no} of $1 members are in the group $(last_warning slipway-database)"
+  echo "$most of $1 members are in the group $(last_warning slipway-database)"
   return 1
 }
 paired() { # one of the pair writes, and the other one follows

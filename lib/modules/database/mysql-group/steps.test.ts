@@ -57,6 +57,16 @@ test('a member leaves its group before it stops', () => {
 });
 
 test.each([
+  ['echo 2', '2 of 3'],
+  ['echo NULL', '0 of 3'],
+  ['echo terminated >&2; exit 1', '0 of 3'],
+])('members that answer by `%s` are told as %s', (answer, told) => {
+  const kubectl = `case $* in *exec*) ${answer} ;; *'get pods'*) echo mysql-a ;; esac`;
+  const { said } = runWith({ kubectl }, `${scriptFile('lib/modules/database/mysql.sh')}\ngrouped 3`);
+  expect(said.trim()).toBe(`${told} members are in the group`);
+});
+
+test.each([
   ['2 2 3 3', 0],
   ['2 2 3 1', 1],
   ['2 2 3', 1],
