@@ -1,5 +1,7 @@
-import type { Page } from '@playwright/test';
-import { acceptRisk, openStep } from './journey';
+import { readFile } from 'node:fs/promises';
+import { expect, type Page } from '@playwright/test';
+import { acceptRisk, field, openStep } from './journey';
+import { lab } from './lab';
 import { choose } from './rainbond';
 
 /** Ceph in the editor, for lab hosts with a disk. */
@@ -24,3 +26,17 @@ export const dropDisk = (page: Page, host: string) =>
   disksOf(page, host)
     .getByRole('checkbox', { name: /^\/dev/ })
     .click();
+
+/** Hosts with two processors have no room for Ceph and Rainbond. That can be accepted only where the chart's values name resources. */
+export async function acceptFewProcessors(page: Page): Promise<void> {
+  await openStep(page, 'Rainbond');
+  await field(page, 'rainbond.values').fill('operator: {resources: {requests: {cpu: 50m}}}');
+  await openStep(page, 'Hosts');
+  await acceptRisk(page, 'The CPUs can’t hold Kubernetes and Rainbond', 'Here Ceph asks for none');
+}
+
+/** While the install runs, before Ceph's first pod. */
+export async function makeCephModest(): Promise<void> {
+  const policy = await readFile('lab/overrides/ceph.yaml', 'utf8');
+  await expect(() => lab.apply('node1', policy)).toPass({ timeout: 15 * 60_000, intervals: [3_000] });
+}

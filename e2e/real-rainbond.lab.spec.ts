@@ -5,7 +5,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { longestSilenceMs } from '../bench/parts/outage';
 import { buildPlan } from '../lib/plan/testing/build-plan';
 import { startWriting } from './api-writer';
-import { chooseCeph, dropDisk, giveDisk } from './ceph';
+import { acceptFewProcessors, chooseCeph, dropDisk, giveDisk, makeCephModest } from './ceph';
 import { type RunningConsole, startConsole } from './console';
 import {
   acceptAnew,
@@ -117,6 +117,7 @@ test('the first template takes three addresses and two free ones, and nothing bl
   if (onCeph) {
     await chooseCeph(page);
     for (const name of names) await giveDisk(page, name);
+    await acceptFewProcessors(page);
   } else {
     await choose(page, /^Storage$/, /^Existing StorageClass/);
     await field(page, 'storage.name').fill(sharedClass);
@@ -131,7 +132,7 @@ test('it is installed, and every proof is green', async () => {
   // Two processors have no room for another cluster beside it.
   await lab.alone();
   const pressed = await install(page);
-  await (onCeph ? nameMysqlImages(facts.hosts) : storageForRainbond());
+  await (onCeph ? nameMysqlImages(facts.hosts).then(makeCephModest) : storageForRainbond());
   await rainbondRuns(page, mostMinutes);
   const seconds = (Date.now() - pressed) / 1000;
   console.log(`three bare hosts and the real Rainbond: ${seconds.toFixed(0)} s`);

@@ -1,0 +1,23 @@
+# Only because lab hosts have two processors: Ceph's pods leave them to Rainbond's.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: lab-modest-ceph}
+spec:
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: rook-ceph}}
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >
+        object.spec.containers.transformList(at, each, has(each.resources) && has(each.resources.requests), JSONPatch{op: "remove", path: "/spec/containers/%d/resources/requests".format([at])})
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >
+        object.spec.?initContainers.orValue([]).transformList(at, each, has(each.resources) && has(each.resources.requests), JSONPatch{op: "remove", path: "/spec/initContainers/%d/resources/requests".format([at])})
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: lab-modest-ceph}
+spec: {policyName: lab-modest-ceph}
