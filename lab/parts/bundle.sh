@@ -140,7 +140,8 @@ make_bundle() {
       touch "$state"
       [ -f sha256sums.txt ] || : > "$state"
       join -t $'\t' "$state.now" "$state" | awk -F'\t' '$2 == $3 {print $1}' > "$state.same"
-      grep -vxFf "$state.same" <(cut -f1 "$state.now") | tr '\n' '\0' | xargs -0r sha256sum > "$state.sums"
+      # none where files were only taken out
+      { grep -vxFf "$state.same" <(cut -f1 "$state.now") || true; } | tr '\n' '\0' | xargs -0r sha256sum > "$state.sums"
       [ ! -f sha256sums.txt ] || awk 'NR == FNR {same[$0]; next} substr($0, 67) in same' "$state.same" sha256sums.txt >> "$state.sums"
       sort -k 2 "$state.sums" > sha256sums.txt.new
       mv sha256sums.txt.new sha256sums.txt )
