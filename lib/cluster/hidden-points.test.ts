@@ -55,6 +55,16 @@ it('names the image hub’s host, what runs once and what is on one disk, each w
   ]);
 });
 
+it.each([
+  [['node-2', 'node-2'], ['one-node rbd-hub node-2 up']],
+  [['node-1', 'node-2'], []],
+  [['', ''], []],
+])('replicas on %j are named as %j', (nodes, named) => {
+  const components = [{ name: 'rbd-hub', wanted: 2, ready: 2, pods: nodes.map((node) => ({ node })) }];
+  const now = { ...readings(), rainbond: answered({ components } as never, 1) };
+  expect(said(now).filter((each) => each.includes('rbd-hub'))).toEqual(named);
+});
+
 it('a node that isn’t ready takes its points down, and one that went silent leaves them unknown', () => {
   expect(said(readings('not-ready'))[0]).toBe('goodrain-me  node-1 down');
   expect(said(readings('unknown'))[2]).toBe('local-volume minio node-1 unknown');

@@ -13,7 +13,7 @@ export function hiddenPoints(plan: Plan, readings: Readings): HiddenPoint[] {
   if (plan.rainbond.kind === 'none') return [];
   const objects = current(readings.objects);
   const nodes = objects?.nodes ?? null;
-  return [...imageHubName(plan, nodes), ...singleReplicas(readings), ...localVolumes(readings, nodes)];
+  return [...imageHubName(plan, nodes), ...componentsInOnePlace(readings), ...localVolumes(readings, nodes)];
 }
 
 /** Every node's hosts file says that goodrain.me is the first gateway, where there is no virtual address. */
@@ -23,13 +23,17 @@ function imageHubName(plan: Plan, nodes: NodeReading[] | null): HiddenPoint[] {
   return [{ kind: 'goodrain-me', subject: '', node: first.name, state: stateOfNode(first.name, nodes) }];
 }
 
-function singleReplicas({ rainbond }: Readings): HiddenPoint[] {
+/** The scheduler prefers to spread replicas, but nothing makes it, and it moves none after a host is back. */
+function componentsInOnePlace({ rainbond }: Readings): HiddenPoint[] {
   const known = rainbond.value;
   if (!known) return [];
   return known.components
-    .filter(({ wanted }) => wanted === 1)
-    .map(({ name, ready, pods }) => ({
-      kind: 'one-replica',
+    .filter(
+      ({ wanted, pods }) =>
+        wanted === 1 || (pods.length > 1 && pods.every(({ node }) => node && node === pods[0]?.node)),
+    )
+    .map(({ name, wanted, ready, pods }) => ({
+      kind: wanted === 1 ? 'one-replica' : 'one-node',
       subject: name,
       node: pods[0]?.node ?? '',
       state: rainbond.silentSince !== null ? 'unknown' : ready > 0 ? 'up' : 'down',

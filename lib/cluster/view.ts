@@ -29,10 +29,11 @@ export type NodeView = NodeReading & {
  * Something that has one place, and that neither the plan's roles nor its replicas show.
  * - goodrain-me: the name of the image hub leads to the first gateway, not to the entry;
  * - one-replica: a component that the chart runs once;
+ * - one-node: all replicas of a component are on the same node.
  * - local-volume: data on one node's disk.
  */
 export type HiddenPoint = {
-  kind: 'goodrain-me' | 'one-replica' | 'local-volume';
+  kind: 'goodrain-me' | 'one-replica' | 'one-node' | 'local-volume';
   /** The component or the claim; '' for goodrain-me. */
   subject: string;
   /** The node; '' while it is on none. */
