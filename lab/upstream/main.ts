@@ -2,6 +2,9 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { stringify } from 'yaml';
+import { listedFiles } from './content';
+import { Derived } from './derived';
+import { Registry } from './registry';
 import { startUpstream } from './server';
 
 const repository = path.join(import.meta.dirname, '../..');
@@ -12,13 +15,18 @@ async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
       bundle: { type: 'string', default: path.join(lab, 'bundle') },
-      derived: { type: 'string', default: path.join(lab, 'upstream') },
+      derived: { type: 'string', default: path.join(cache, 'upstream') },
       address: { type: 'string', default: '127.0.0.1' },
       'storage-address': { type: 'string' },
       port: { type: 'string', default: '7610' },
       mirrors: { type: 'string' },
+      prepare: { type: 'boolean' },
     },
   });
+  if (values.prepare) {
+    await Registry.open(values.bundle, await listedFiles(values.bundle), new Derived(values.derived));
+    return;
+  }
   const port = Number(values.port);
   if (!Number.isInteger(port) || port < 1 || port > 65_534)
     throw new Error(`found --port ${values.port}, needed 1 to 65534`);
