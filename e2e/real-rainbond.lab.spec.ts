@@ -318,7 +318,8 @@ test('a host is killed with its disk while it holds both addresses and writes; t
   await writeFile(kubeconfig, await lab.ssh(stays, 'cat /etc/kubernetes/admin.conf'));
   const [database, api] = [await startCommitting(facts, stays), await startWriting(kubeconfig, stays)];
   const outage = await killUnderLoad(facts, lost, 'with its disk');
-  await expectAsModelled(page, lostName, {
+  // The model has the addresses on the first host, in whose place the lost one was.
+  await expectAsModelled(page, 'web-a', {
     database: await nothingLost(database),
     'kubernetes-api': await nothingLost(api, 'the API'),
     'application-entry': outage.application,
@@ -379,7 +380,11 @@ const gateways = async () =>
 
 test('an empty machine takes its place, and copies the databases from the others', async () => {
   // As after a week: the logs from which a member catches up have expired.
-  for (const pod of (await lab.kubectl(stays, '-n slipway-database get pods -l app=mysql -o name')).trim().split('\n'))
+  const members = await lab.kubectl(
+    stays,
+    `-n slipway-database get pods -l app=mysql --field-selector spec.nodeName!=${lostName} -o name`,
+  );
+  for (const pod of members.trim().split('\n'))
     await lab.kubectl(
       stays,
       `-n slipway-database exec ${pod} -c keeper -- mysql --no-defaults -S /run/mysqld/mysqld.sock -e 'FLUSH LOCAL BINARY LOGS; PURGE BINARY LOGS BEFORE NOW() + INTERVAL 1 MINUTE'`,

@@ -11,11 +11,11 @@ spec:
   - patchType: JSONPatch
     jsonPatch:
       expression: >
-        object.spec.containers.transformList(at, each, has(each.resources) && has(each.resources.requests), JSONPatch{op: "remove", path: "/spec/containers/%d/resources/requests".format([at])})
+        object.spec.containers.transformList(at, each, has(each.resources) && has(each.resources.requests), JSONPatch{op: "add", path: "/spec/containers/%d/resources/requests/cpu".format([at]), value: "1m"})
   - patchType: JSONPatch
     jsonPatch:
       expression: >
-        object.spec.?initContainers.orValue([]).transformList(at, each, has(each.resources) && has(each.resources.requests), JSONPatch{op: "remove", path: "/spec/initContainers/%d/resources/requests".format([at])})
+        object.spec.?initContainers.orValue([]).transformList(at, each, has(each.resources) && has(each.resources.requests), JSONPatch{op: "add", path: "/spec/initContainers/%d/resources/requests/cpu".format([at]), value: "1m"})
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
