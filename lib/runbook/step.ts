@@ -77,6 +77,7 @@ export function stampOf(
  * in the error.
  */
 export const waitFor = scriptFile('lib/runbook/wait-for.sh');
+export const applyLong = scriptFile('lib/runbook/apply-long.sh');
 export const lastWarning = scriptFile('lib/runbook/last-warning.sh');
 
 /**

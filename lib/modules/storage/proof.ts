@@ -120,10 +120,11 @@ while read -r node; do
   count=$((count + 1))
   start "reader-$count" "$node" 'grep -qx ${word} /data/proof' </dev/null
 done <<< "$readers"
-count=0
+# they began together, and share their time
+count=0 readers_until=$((SECONDS + 300))
 while read -r node; do
   count=$((count + 1))
-  wait_for 300 "a pod on $node that reads" done_in "reader-$count" </dev/null
+  wait_for $((readers_until > SECONDS ? readers_until - SECONDS : 1)) "a pod on $node that reads" done_in "reader-$count" </dev/null
   echo "written on $writer, read on $node"
 done <<< "$readers"
 kubectl -n ${storageNamespace} create configmap slipway-storage-proved --from-literal=key="$(proof_key)" --dry-run=client -o yaml | kubectl apply -f - >/dev/null

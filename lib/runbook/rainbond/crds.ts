@@ -1,3 +1,4 @@
+import { applyLong } from '../step';
 import { helmFolder } from './helm-program';
 
 /** Marks definitions of others that an install made because they were missing; an uninstall may delete them. */
@@ -33,11 +34,12 @@ for crd in "$crds"/*.yaml; do
     *) if grep -qxF "$name" <<< "$foreign"; then echo "$name is there already and stays as it is"; else mv "$crd" "$crds/missing"; fi ;;
   esac
 done
+${applyLong}
 if [ -n "$(ls -A "$crds/own")" ]; then
-  kubectl apply --server-side --force-conflicts -f "$crds/own"
+  apply_long -f "$crds/own"
   kubectl wait --for=condition=Established --timeout=60s -f "$crds/own" >/dev/null
 fi
 if [ -n "$(ls -A "$crds/missing")" ]; then
-  kubectl label --local -f "$crds/missing" ${madeLabel}=true -o json | kubectl apply --server-side --force-conflicts -f -
+  kubectl label --local -f "$crds/missing" ${madeLabel}=true -o json | apply_long -f -
   kubectl wait --for=condition=Established --timeout=60s -f "$crds/missing" >/dev/null
 fi`;

@@ -7,7 +7,7 @@ import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import type { Step } from '@/lib/runbook/runbook';
 import type { ServiceTarget } from '@/lib/runbook/service-target';
 import { sha256 } from '@/lib/runbook/sha256';
-import { file, step, waitFor } from '@/lib/runbook/step';
+import { applyLong, file, step, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Chosen, Steps } from '../../module';
@@ -83,9 +83,10 @@ as_wanted() {
 command -v kubectl >/dev/null || exit 1
 as_wanted >/dev/null 2>&1 || exit 1`,
     act: `${functions}
-${apply} -f ${paths.slice(0, -1).join(' -f ')} >/dev/null
+${applyLong}
+apply_long -f ${paths.slice(0, -1).join(' -f ')} >/dev/null
 kubectl wait --for condition=established --timeout 60s crd drivers.csi.ceph.io operatorconfigs.csi.ceph.io >/dev/null
-as_planned < ${paths.at(-1)} | ${apply} -f - -f ${driver.path}
+as_planned < ${paths.at(-1)} | apply_long -f - -f ${driver.path}
 kubectl -n ${cephNamespace} annotate --overwrite ${operator} ${mark}=${sum} >/dev/null`,
     verify: `${functions}
 ${waitFor}

@@ -4,7 +4,7 @@ import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import type { Step } from '@/lib/runbook/runbook';
 import type { ServiceTarget } from '@/lib/runbook/service-target';
 import { sha256 } from '@/lib/runbook/sha256';
-import { file, waitFor } from '@/lib/runbook/step';
+import { applyLong, file, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Chosen, Steps } from '../../module';
 import { madeClass, mark, refuseUnusableClass } from '../made-class';
@@ -47,7 +47,8 @@ as_wanted >/dev/null 2>&1 || exit 1`,
 ${made.refuse}
 # first, so that Longhorn begins with them
 kubectl apply --server-side --force-conflicts -f ${settings}
-without_replaced < ${upload.path} | kubectl apply --server-side --force-conflicts -f - >/dev/null
+${applyLong}
+without_replaced < ${upload.path} | apply_long -f - >/dev/null
 kubectl -n ${longhornNamespace} annotate --overwrite daemonset longhorn-manager ${mark}=${sum} >/dev/null
 ${made.make}
 ${scriptFile('lib/modules/storage/longhorn/new-disks.sh', { folder: dataFolder })}

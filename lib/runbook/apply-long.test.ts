@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { runWith } from './kubernetes/testing-host';
+import { applyLong } from './step';
+
+/** kubectl fails so often with these words, and then shows what it was given. */
+const applied = (failures: number, words: string) =>
+  runWith(
+    {
+      sleep: '',
+      kubectl: `echo >> "$0.calls"
+if [ "$(wc -l < "$0.calls")" -le ${failures} ]; then echo 'crd/a serverside-applied'; echo '${words}' >&2; exit 1; fi
+cat`,
+    },
+    `${applyLong}\necho manifest | apply_long -f -`,
+  );
+const lost = 'Unable to connect to the server: http2: client connection lost';
+const again = "The API's answer broke off (connection lost); applying again\n";
+
+test('a manifest whose connection broke is applied again, whole', () => {
+  expect(applied(2, lost)).toEqual({ exitCode: 0, said: `manifest\n${again}${again}` });
+});
+
+test('the third break ends it with kubectl’s words', () => {
+  expect(applied(3, lost)).toEqual({ exitCode: 1, said: `${again}${again}${lost}\n` });
+});
+
+test('a manifest that the API refuses is not tried again', () => {
+  expect(applied(1, 'spec.replicas: Invalid value')).toEqual({ exitCode: 1, said: 'spec.replicas: Invalid value\n' });
+});
