@@ -4,7 +4,7 @@ import { quorum } from '@/lib/plan/quorum';
 import type { Availability } from '../../module';
 
 /** Without writes while another one takes over: measured from the kill of the primary's host to the next commit; beyond 10 s on overloaded hosts. */
-export const takeover = { from: 8, to: 12 };
+export const takeover = { from: 7, to: 12 };
 
 /** More than half of the members decide who writes. A commit is acknowledged when more than half have it. */
 const availability: Availability<'database', 'mysql-group'> = (plan) => {
