@@ -1,24 +1,17 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { Client } from 'pg';
+import type { Client } from 'pg';
 import { cluster as clusterAnswer } from '../app/api/v1/answers';
 import { TestS3 } from '../lib/operations/snapshots/copies/testing-s3';
 import { planToYaml } from '../lib/plan/plan-yaml';
 import { fakeRunbook } from '../lib/runs/fake-runbook';
-import { type Cluster, openCluster } from '../lib/store/postgres/cluster';
-import { findDataDirectory } from '../lib/store/postgres/data-directory';
 import { newSnapshot } from '../lib/store/snapshots';
-import { type RunningConsole, startConsole } from './console';
+import { type RunningConsole, startConsoleWithDatabase } from './console';
 import { type FakeCluster, fakeCluster, password } from './fake-cluster';
 import { createOwner, importPlan, newCredential, openStep, pageErrors, reload } from './journey';
 import { axeOn, picture, picturesOf } from './looks';
 
 /** The page of a cluster, asked through SSH and a fake API server: what it says is what was just answered. */
-let folder: string;
-let cluster: Cluster;
 let database: Client;
 let running: RunningConsole;
 let fake: FakeCluster;
@@ -29,12 +22,8 @@ let installed = false;
 
 test.describe.configure({ mode: 'serial' });
 test.beforeAll(async ({ browser }) => {
-  folder = await mkdtemp(path.join(tmpdir(), 'slipway-e2e-cluster-'));
-  cluster = await openCluster(await findDataDirectory(path.join(folder, 'database')));
   fake = await fakeCluster();
-  running = await startConsole({ DATABASE_URL: cluster.url });
-  database = new Client({ connectionString: cluster.url });
-  await database.connect();
+  ({ running, database } = await startConsoleWithDatabase());
   page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
   errors = pageErrors(page);
   await createOwner(page, running.ownerLink);
@@ -51,10 +40,7 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(async () => {
   await running?.stop(page);
-  await database?.end();
-  await cluster?.stop();
   await fake?.close();
-  await rm(folder, { recursive: true, force: true });
 });
 test.afterEach(() => {
   // The browser itself says of a page that is refused that its answer was 403.

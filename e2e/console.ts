@@ -1,12 +1,15 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { Client } from 'pg';
 import { Agent, fetch } from 'undici';
+import { openCluster } from '@/lib/store/postgres/cluster';
+import { findDataDirectory } from '@/lib/store/postgres/data-directory';
 import { notedPlace } from '@/lib/store/postgres/database-place';
 
 /** The product itself, started as `./slipway start` would, with data of its own. */
@@ -132,4 +135,23 @@ export async function startConsole(environment: Record<string, string | undefine
       await rm(dataDir, { recursive: true, force: true });
     },
   };
+}
+
+/** A console on a PostgreSQL that the test writes to as well: what only hosts would bring about is put there. */
+export async function startConsoleWithDatabase(): Promise<{ running: RunningConsole; database: Client }> {
+  const folder = await mkdtemp(join(tmpdir(), 'slipway-e2e-database-'));
+  // Closed to PostgreSQL's user, the database would go to /var/lib/slipway, and stay there.
+  await chmod(folder, 0o755);
+  const cluster = await openCluster(await findDataDirectory(folder));
+  const running = await startConsole({ DATABASE_URL: cluster.url });
+  const database = new Client({ connectionString: cluster.url });
+  await database.connect();
+  const stopConsole = running.stop;
+  running.stop = async (page) => {
+    await stopConsole(page);
+    await database.end();
+    await cluster.stop();
+    await rm(folder, { recursive: true, force: true });
+  };
+  return { running, database };
 }

@@ -1,21 +1,14 @@
-import { mkdtemp, rm } from 'node:fs/promises';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { Client } from 'pg';
+import type { Client } from 'pg';
 import { planToYaml } from '../lib/plan/plan-yaml';
 import { buildPlan, outside } from '../lib/plan/testing/build-plan';
 import { type Report, reportSchema } from '../lib/preflight/result';
-import { type Cluster, openCluster } from '../lib/store/postgres/cluster';
-import { findDataDirectory } from '../lib/store/postgres/data-directory';
-import { type RunningConsole, startConsole } from './console';
+import { type RunningConsole, startConsoleWithDatabase } from './console';
 import { createOwner, importPlan, newCredential, openStep, owner, pageErrors, saved, scriptsAtWork } from './journey';
 import { axeOn } from './looks';
 
 /** The page of a plan whose hosts can't be reached: nothing there may look as if it were fine. */
-let folder: string;
-let cluster: Cluster;
 let database: Client;
 let running: RunningConsole;
 let page: Page;
@@ -31,11 +24,7 @@ const mute = 'node-2';
 test.describe.configure({ mode: 'serial' });
 test.beforeAll(async ({ browser }) => {
   // A database of the test's own: a warning needs a host that answers, and is put there instead.
-  folder = await mkdtemp(path.join(tmpdir(), 'slipway-e2e-preflight-'));
-  cluster = await openCluster(await findDataDirectory(path.join(folder, 'database')));
-  running = await startConsole({ DATABASE_URL: cluster.url });
-  database = new Client({ connectionString: cluster.url });
-  await database.connect();
+  ({ running, database } = await startConsoleWithDatabase());
   silent = createServer((socket) => {
     taken.add(socket);
     socket.on('error', () => {});
@@ -58,11 +47,8 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(async () => {
   await running?.stop(page);
-  await database?.end();
-  await cluster?.stop();
   for (const socket of taken) socket.destroy();
   silent?.close();
-  await rm(folder, { recursive: true, force: true });
 });
 test.afterEach(() => {
   expect(errors).toEqual([]);

@@ -1,9 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { Client } from 'pg';
+import type { Client } from 'pg';
 import { rainbondCauses, rainbondView } from '../components/run/rainbond-run-fixture';
 import type { RainbondState } from '../lib/kubernetes/rainbond/state';
 import { planToYaml } from '../lib/plan/plan-yaml';
@@ -11,9 +8,7 @@ import { buildPlan, outside } from '../lib/plan/testing/build-plan';
 import { fakeRunbook } from '../lib/runs/fake-runbook';
 import { runChannel } from '../lib/runs/fence';
 import { queueName } from '../lib/runs/queue';
-import { type Cluster, openCluster } from '../lib/store/postgres/cluster';
-import { findDataDirectory } from '../lib/store/postgres/data-directory';
-import { type RunningConsole, startConsole } from './console';
+import { type RunningConsole, startConsoleWithDatabase } from './console';
 import { createOwner, importPlan, pageErrors } from './journey';
 import { axeOn, picture } from './looks';
 
@@ -21,8 +16,6 @@ import { axeOn, picture } from './looks';
  * The page of a run while Rainbond comes up. No cluster is behind it: the test writes what the watch would have stored,
  * as a driver does, and looks at what a person sees of it.
  */
-let folder: string;
-let cluster: Cluster;
 let database: Client;
 let running: RunningConsole;
 let page: Page;
@@ -34,11 +27,7 @@ const join = 'kubeadm-join/node-2';
 
 test.describe.configure({ mode: 'serial' });
 test.beforeAll(async ({ browser }) => {
-  folder = await mkdtemp(path.join(tmpdir(), 'slipway-e2e-rainbond-run-'));
-  cluster = await openCluster(await findDataDirectory(path.join(folder, 'database')));
-  running = await startConsole({ DATABASE_URL: cluster.url });
-  database = new Client({ connectionString: cluster.url });
-  await database.connect();
+  ({ running, database } = await startConsoleWithDatabase());
   page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
   await page.setViewportSize({ width: 1280, height: 800 });
   errors = pageErrors(page);
@@ -49,9 +38,6 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(async () => {
   await running?.stop(page);
-  await database?.end();
-  await cluster?.stop();
-  await rm(folder, { recursive: true, force: true });
 });
 test.afterEach(() => {
   expect(errors).toEqual([]);

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { Client } from 'pg';
+import type { Client } from 'pg';
 import { planToYaml } from '../lib/plan/plan-yaml';
 import { sampleFacts } from '../lib/plan/samples';
 import type { Plan } from '../lib/plan/schema';
@@ -10,15 +10,12 @@ import { buildPlan } from '../lib/plan/testing/build-plan';
 import { planSha256 } from '../lib/preflight/plan-sha256';
 import type { Result } from '../lib/preflight/result';
 import { sampleReport } from '../lib/preflight/testing';
-import { type Cluster, openCluster } from '../lib/store/postgres/cluster';
-import { findDataDirectory } from '../lib/store/postgres/data-directory';
 import { writeBundle } from './bundle';
-import { type RunningConsole, startConsole } from './console';
+import { type RunningConsole, startConsoleWithDatabase } from './console';
 import { createOwner, importPlan, newCredential, openStep, owner, pageErrors, saved } from './journey';
 
 /** Two small machines of a user who only wants to try it. Nothing answers at their address: the run that begins here fails. */
 let folder: string;
-let cluster: Cluster;
 let database: Client;
 let running: RunningConsole;
 let page: Page;
@@ -30,10 +27,7 @@ const reason = 'Only to try it out';
 test.describe.configure({ mode: 'serial' });
 test.beforeAll(async ({ browser }) => {
   folder = await mkdtemp(path.join(tmpdir(), 'slipway-e2e-risks-'));
-  cluster = await openCluster(await findDataDirectory(path.join(folder, 'database')));
-  running = await startConsole({ DATABASE_URL: cluster.url });
-  database = new Client({ connectionString: cluster.url });
-  await database.connect();
+  ({ running, database } = await startConsoleWithDatabase());
   await writeBundle(path.join(folder, 'bundle'));
   page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
   errors = pageErrors(page);
@@ -58,8 +52,6 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(async () => {
   await running?.stop(page);
-  await database?.end();
-  await cluster?.stop();
   await rm(folder, { recursive: true, force: true });
 });
 test.afterEach(() => {
