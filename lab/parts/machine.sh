@@ -24,6 +24,17 @@ kernel_has() {
   esac
 }
 
+# Hosts see this machine's disk as theirs, and a plan with Rainbond is refused below 36 GB or 15 % (lib/plan/disk-needs.ts).
+# Two clusters at a time and their bundles take 8 GB first.
+room() {
+  local size free needed
+  read -r size free < <(df -B1000000000 --output=size,avail "$dir" | tail -n 1)
+  needed=$((size * 15 / 100 > 36 ? size * 15 / 100 + 8 : 44))
+  if [ "$free" -ge "$needed" ]; then echo "$free GB free"; return; fi
+  echo "$free GB free at $dir, and the tests that install Rainbond need $needed: make room, or set LAB_DIR to a larger disk"
+  return 1
+}
+
 doctor() {
   local rc=0 packages f
   say() { printf '%-14s %s\n' "$1" "$2"; }
@@ -43,6 +54,7 @@ doctor() {
     done
   fi
   if [ -n "$(go_command)" ]; then say go ok; else say go 'MISSING, only for the stand-in for Rainbond (lab/rainbond): install Go 1.21 or newer'; fi
+  say disk "$(room)"
   if on_cgroup_v2; then say cgroups 'v2'; else say cgroups 'v1: hosts need the overrides for it (lab plan prints them)'; fi
   return $rc
 }
