@@ -1,19 +1,17 @@
 # Archives of images, made without a container engine.
 
-# add_image LAYER STAGE CONFIG [LAYER BELOW] < names: an image under all these names, for the docker-archive that STAGE becomes
+# add_image LAYER STAGE CONFIG < names: an image under all these names, for the docker-archive that STAGE becomes
 add_image() {
-  local stage=$2 layer h tags sums=()
+  local stage=$2 layer tags config
   tags=$(jq -Rnc '[inputs]')
-  for layer in "${@:4}" "$1"; do
-    h=$(sha256sum "$layer" | cut -c1-64)
-    cp "$layer" "$stage/$h.tar"
-    sums+=("$h")
-  done
-  jq -nc --argjson config "$3" '{architecture: "amd64", os: "linux", created: "2026-01-01T00:00:00Z",
-    $config, rootfs: {type: "layers", diff_ids: ["sha256:" + $ARGS.positional[]]}}' --args "${sums[@]}" > "$stage/c.json"
-  jq -nc --arg config "$(sha256sum "$stage/c.json" | cut -c1-64).json" --argjson tags "$tags" \
-    '{Config: $config, RepoTags: $tags, Layers: [$ARGS.positional[] + ".tar"]}' --args "${sums[@]}" >> "$stage/list"
-  mv "$stage/c.json" "$stage/$(sha256sum "$stage/c.json" | cut -c1-64).json"
+  layer=$(sha256sum "$1" | cut -c1-64)
+  cp "$1" "$stage/$layer.tar"
+  jq -nc --argjson config "$3" --arg layer "$layer" '{architecture: "amd64", os: "linux", created: "2026-01-01T00:00:00Z",
+    $config, rootfs: {type: "layers", diff_ids: ["sha256:" + $layer]}}' > "$stage/c.json"
+  config=$(sha256sum "$stage/c.json" | cut -c1-64).json
+  jq -nc --arg config "$config" --argjson tags "$tags" --arg layer "$layer" \
+    '{Config: $config, RepoTags: $tags, Layers: [$layer + ".tar"]}' >> "$stage/list"
+  mv "$stage/c.json" "$stage/$config"
 }
 pack_images() { # STAGE OUTPUT
   jq -sc . "$1/list" > "$1/manifest.json"
