@@ -51,11 +51,7 @@ test.beforeAll(async ({ browser }) => {
   page = await browser.newPage();
   await createOwner(page, running.ownerLink);
 });
-test.afterAll(async () => {
-  if (process.env.SLIPWAY_E2E_KEEP) return;
-  await running?.stop(page);
-  await lab.run('down');
-});
+test.afterAll(() => lab.end(running, page));
 
 const ends = (text: string | RegExp) => endsWell(page, page.getByText(text));
 

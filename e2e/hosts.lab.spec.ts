@@ -30,10 +30,7 @@ test.beforeAll(async ({ browser }) => {
   await createOwner(page, running.ownerLink);
   await newEmptyPlan(page, 'wrong');
 });
-test.afterAll(async () => {
-  await running?.stop(page);
-  await lab.run('down');
-});
+test.afterAll(() => lab.end(running, page));
 
 const planPage = () => planAddress(page);
 

@@ -65,10 +65,7 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(async () => {
   processors.release();
-  if (process.env.SLIPWAY_E2E_KEEP) return;
-  await running?.stop(page);
-  await upstream?.close();
-  await lab.run('down');
+  await lab.end(running, page, upstream);
 });
 
 /** What must never be in a log, each with something that it has to find. */

@@ -2,6 +2,8 @@ import { type ExecFileException, type ExecFileOptions, execFile } from 'node:chi
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import type { Page } from '@playwright/test';
+import type { RunningConsole } from './console';
 
 /** The summary of all tests repeats an error's first line only: so that has the last words of the command. */
 const exec = (file: string, args: string[], options: ExecFileOptions = {}) =>
@@ -43,6 +45,13 @@ export const lab = {
     await lab.run('down');
     await lab.run('up', String(count));
     return lab.facts(count);
+  },
+  /** After a file's tests. SLIPWAY_E2E_KEEP leaves console and hosts to be looked at. */
+  async end(running?: RunningConsole, page?: Page, upstream?: { close(): Promise<void> }): Promise<void> {
+    if (process.env.SLIPWAY_E2E_KEEP) return;
+    await running?.stop(page);
+    await upstream?.close();
+    await lab.run('down');
   },
   async facts(count: number): Promise<LabFacts> {
     return JSON.parse(await lab.run('plan', String(count)));

@@ -36,11 +36,7 @@ test.beforeAll(async ({ browser }) => {
   page = await browser.newPage();
   errors = pageErrors(page);
 });
-test.afterAll(async () => {
-  if (process.env.SLIPWAY_E2E_KEEP) return;
-  await running?.stop(page);
-  await lab.run('down');
-});
+test.afterAll(() => lab.end(running, page));
 
 const stateOf = (host: string) => lab.ssh(host, 'cat /var/lib/slipway/mysql/state').catch(String);
 const sql = (host: string, statements: string) =>

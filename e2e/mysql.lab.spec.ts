@@ -34,9 +34,7 @@ test.beforeAll(async ({ browser }) => {
   plan = planAddress(page);
 });
 test.afterAll(async () => {
-  if (!asked || process.env.SLIPWAY_E2E_KEEP) return;
-  await running?.stop();
-  await lab.run('down');
+  if (asked) await lab.end(running, page);
 });
 
 const kubectl = 'kubectl --kubeconfig /etc/kubernetes/admin.conf';

@@ -27,11 +27,7 @@ test.beforeAll(async ({ browser }) => {
   errors = pageErrors(page);
   reviewed = await context.newPage();
 });
-test.afterAll(async () => {
-  if (process.env.SLIPWAY_E2E_KEEP) return;
-  await running?.stop(page);
-  await lab.run('down');
-});
+test.afterAll(() => lab.end(running, page));
 
 const blocked = /findings? blocks? the install/;
 const findings = () => page.getByRole('region', { name: 'Findings' });

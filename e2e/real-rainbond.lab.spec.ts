@@ -101,9 +101,7 @@ test.beforeAll(async ({ browser }) => {
   errors = pageErrors(page);
 });
 test.afterAll(async () => {
-  if (process.env.SLIPWAY_E2E_KEEP || !present) return;
-  await running?.stop(page);
-  await lab.run('down');
+  if (present) await lab.end(running, page);
 });
 
 test('the first template takes three addresses and two free ones, and nothing blocks it', async () => {

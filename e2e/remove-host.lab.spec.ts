@@ -28,12 +28,7 @@ test.beforeAll(async ({ browser }) => {
   page = await browser.newPage();
   errors = pageErrors(page);
 });
-test.afterAll(async () => {
-  if (process.env.SLIPWAY_E2E_KEEP) return;
-  await running?.stop();
-  await upstream?.close();
-  await lab.run('down');
-});
+test.afterAll(() => lab.end(running, page, upstream));
 
 const planPage = () => planAddress(page);
 const startButton = () => page.getByRole('button', { name: 'Remove a host…' });

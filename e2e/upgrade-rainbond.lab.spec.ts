@@ -55,9 +55,7 @@ test.beforeAll(async ({ browser }) => {
   await deployApplication(bundledImage);
 });
 test.afterAll(async () => {
-  if (!asked || process.env.SLIPWAY_E2E_KEEP) return;
-  await running?.stop(page);
-  await lab.run('down');
+  if (asked) await lab.end(running, page);
 });
 
 const upgradePage = async () => {
