@@ -185,6 +185,9 @@ test('what changes in the cluster changes on the page, and is an event', async (
   fake.shut.add(7070);
   await expect(capability('rainbond-console')).toContainText('Down', { timeout: 12_000 });
   await expect(capability('application-entry')).toContainText('no answer on 7070');
+  await expect(capability('application-entry')).toContainText('survives any 1 host only when all is up');
+  await expect(capability('kubernetes-api')).toContainText(/survives any 1 host$/);
+  await picture(page, 'cluster-degraded-en-light');
   await expect(page.getByRole('list', { name: 'Recent events' })).toContainText('Rainbond console: down');
   fake.shut.delete(7070);
   await expect(capability('rainbond-console')).toContainText('Up', { timeout: 20_000 });

@@ -4,7 +4,7 @@ import { useTranslations } from 'next-intl';
 import { ClockTime } from '@/components/ui/clock-time';
 import { Glyph, type StateName } from '@/components/ui/glyph';
 import { useNameList } from '@/components/ui/use-name-list';
-import type { CapabilityNow } from '@/lib/cluster/view';
+import type { CapabilityNow, CapabilityState } from '@/lib/cluster/view';
 import { stateGlyphs } from './state-looks';
 import type { Survival } from './survival';
 import { useProblemText } from './use-problem-text';
@@ -57,8 +57,9 @@ const Strip = styled('ul')({
   },
 });
 
-const survivalGlyphs: Record<Survival['kind'], StateName> = {
+const survivalGlyphs: Record<Survival['kind'] | 'whenWhole', StateName> = {
   survives: 'satisfied',
+  whenWhole: 'warning',
   stops: 'failed',
   declared: 'declared',
   missing: 'failed',
@@ -88,7 +89,7 @@ export function CapabilityStrip({ survivals, now }: StripProps) {
             </div>
             <h2>{id === 'storage-io' ? words('storage') : words(`capabilities.${id}`)}</h2>
             <Detail now={found} />
-            <SurvivalLine survival={survival} />
+            <SurvivalLine survival={survival} state={state} />
           </li>
         );
       })}
@@ -109,10 +110,12 @@ function Detail({ now }: { now: CapabilityNow | undefined }) {
   );
 }
 
-function SurvivalLine({ survival }: { survival: Survival }) {
+function SurvivalLine({ survival, state }: { survival: Survival; state: CapabilityState }) {
   const t = useTranslations('cluster.survival');
   const list = useNameList();
-  const { kind, count, hosts, certain } = survival;
+  const { count, hosts, certain } = survival;
+  // With a host away already, "survives any 1 host" would invite the restart of a second one.
+  const kind = survival.kind === 'survives' && (state === 'degraded' || state === 'down') ? 'whenWhole' : survival.kind;
   const any = hosts.length > 2 ? 'yes' : 'no';
   return (
     <div className="next" data-kind={kind}>
