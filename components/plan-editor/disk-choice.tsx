@@ -2,27 +2,27 @@
 import Button from '@mui/material/Button';
 import { useFormatter, useTranslations } from 'next-intl';
 import { CheckField } from '@/components/ui/check-field';
-import { diskProblem, leastGib } from '@/lib/modules/storage/ceph/disks';
+import type { DisksField } from '@/lib/modules/module';
 import { changeHosts } from '@/lib/plan/edits/change-hosts';
-import { hostsWithRole, type PlanHost, type ServiceRole } from '@/lib/plan/schema';
+import { hostsWithRole, type PlanHost } from '@/lib/plan/schema';
 import { useEditor, usePlan } from './editor-context';
 import { CheckGroup, Quiet } from './editor-layout';
 import { FieldFindings } from './plan-field';
 import { findingsAt } from './section-status';
 
 /** The disks of each host with a role, as they were seen there. None is chosen for a person, and only empty ones can be. */
-export function DiskChoice({ role }: { role: ServiceRole }) {
+export function DiskChoice({ of }: { of: DisksField }) {
   const t = useTranslations('editor.disks');
   const plan = usePlan();
   const { checks, readOnly } = useEditor();
-  const hosts = hostsWithRole(plan, role);
+  const hosts = hostsWithRole(plan, of.role);
   if (hosts.length === 0) return null;
   const busy = hosts.some((host) => checks.stateOf(host)?.state === 'connecting');
   return (
     <>
       {hosts.map((host) => {
         const index = plan.hosts.indexOf(host);
-        return <DisksOfHost key={index} host={host} index={index} />;
+        return <DisksOfHost key={index} host={host} index={index} of={of} />;
       })}
       <div>
         <Button disabled={readOnly || busy} onClick={() => checks.check(hosts)}>
@@ -33,7 +33,7 @@ export function DiskChoice({ role }: { role: ServiceRole }) {
   );
 }
 
-function DisksOfHost({ host, index }: { host: PlanHost; index: number }) {
+function DisksOfHost({ host, index, of }: { host: PlanHost; index: number; of: DisksField }) {
   const t = useTranslations('editor.disks');
   const format = useFormatter();
   const { checks, edit, findings, readOnly } = useEditor();
@@ -52,7 +52,7 @@ function DisksOfHost({ host, index }: { host: PlanHost; index: number }) {
     <CheckGroup path={field} legend={t('of', { host: host.name || `#${index + 1}` })}>
       {seen?.map((disk) => {
         const checked = disk.paths.some((path) => chosen.includes(path));
-        const problem = diskProblem(disk);
+        const problem = of.problem(disk);
         const size = format.number(disk.sizeBytes / 2 ** 30, { maximumFractionDigits: 1 });
         return (
           <CheckField
@@ -60,7 +60,7 @@ function DisksOfHost({ host, index }: { host: PlanHost; index: number }) {
             label={[disk.name, `${size} GiB`, disk.model].filter(Boolean).join(' · ')}
             hint={
               <span style={{ overflowWrap: 'anywhere' }}>
-                {t(`state.${problem ?? disk.content}`, { needed: leastGib })} · {disk.paths[0]}
+                {t(`state.${problem ?? disk.content}`, { needed: of.leastGib })} · {disk.paths[0]}
               </span>
             }
             checked={checked}

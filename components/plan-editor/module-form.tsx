@@ -77,7 +77,7 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
   /** @param typed folds typing into one undo */
   const set = (value: unknown, typed = true) =>
     edit((now) => changedAt(now, section, { [key]: value }), typed ? path : '');
-  if (field.as === 'disks') return <DiskChoice role={field.role} />;
+  if (field.as === 'disks') return <DiskChoice of={field} />;
   if (field.as === 'note') return <Quiet>{t(`${texts}.note`)}</Quiet>;
   const label = field.as === 'declared' ? '' : t(`${texts}.fields.${key}`);
   switch (field.as) {

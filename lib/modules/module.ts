@@ -1,7 +1,7 @@
 import type { HolderId, Requirement } from '@/lib/plan/availability/requirement';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import type { Component } from '@/lib/plan/component-releases';
-import type { FactsByHost } from '@/lib/plan/facts';
+import type { FactsByHost, WholeDisk } from '@/lib/plan/facts';
 import type { toolsOfStep } from '@/lib/plan/host-packages';
 import type { HostPort } from '@/lib/plan/host-ports';
 import type { Requests } from '@/lib/plan/pod-requests';
@@ -303,7 +303,14 @@ export type FormField<C = unknown> =
   | { as: 'note'; when?(chosen: C): boolean }
   /** The hosts that have a role. */
   | { as: 'hosts'; role: ServiceRole; when?(chosen: C): boolean }
-  /** The empty disks of those hosts. */
-  | { as: 'disks'; role: ServiceRole; when?(chosen: C): boolean };
+  | (DisksField & { when?(chosen: C): boolean });
+
+/** The disks of the hosts that have a role. One with a `problem` can't be chosen; `small` is below `leastGib`. */
+export type DisksField = {
+  as: 'disks';
+  role: ServiceRole;
+  leastGib: number;
+  problem(disk: WholeDisk): 'used' | 'small' | null;
+};
 
 type Named<C> = { name: Extract<keyof C, string>; when?(chosen: C): boolean };

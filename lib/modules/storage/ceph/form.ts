@@ -1,8 +1,9 @@
 import type { Chosen, FormField } from '../../module';
+import { diskProblem, leastGib } from './disks';
 
 const form: FormField<Chosen<'storage', 'ceph'>>[] = [
   { as: 'hosts', role: 'ceph' },
-  { as: 'disks', role: 'ceph' },
+  { as: 'disks', role: 'ceph', leastGib, problem: diskProblem },
   { name: 'copies', as: 'number', min: 1, max: 5 },
   { name: 'storageClass' },
   { name: 'mounter', as: 'options', of: ['kernel', 'fuse'] },
