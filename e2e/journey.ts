@@ -234,6 +234,14 @@ export async function planForLab(page: Page, facts: LabFacts, name = 'lab'): Pro
   await overridesAndArtifacts(page, facts);
 }
 
+/** The same where the second and third are virtual machines: they are the workers, with one processor each. */
+export async function planForMachines(page: Page, facts: LabFacts): Promise<void> {
+  await planForLab(page, facts);
+  await openStep(page, 'Hosts');
+  await setRoles(page, { node1: ['control plane', 'etcd'], node2: ['worker'], node3: ['worker'] });
+  await acceptRisk(page, 'Found: 1. Needed', 'Emulated machines are faster with one');
+}
+
 /** The first template, with the lab's hosts under their names, its two free addresses, its overrides and its bundle. */
 export async function templateForLab(page: Page, facts: LabFacts, name: string, application: string): Promise<void> {
   await page.getByRole('button', { name: 'Use: Highly available Rainbond on three hosts' }).click();

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
 import { takeover } from '@/lib/modules/storage/longhorn/availability';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, field, install, openStep, planAddress, planForLab, review, saved, setRoles } from './journey';
+import { createOwner, field, install, openStep, planAddress, planForMachines, review, saved } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
 import { reviewRemoval, startRemoval } from './operations';
@@ -49,10 +49,8 @@ const healthy = () => expect.poll(() => ofVolume('written', 'volumes', '.status.
 const nothingLost = () => expect.poll(() => writerOn(other).lostFor(server).catch(String), slowly).toEqual([]);
 
 test('Longhorn comes with the install, which proves it on both workers', async () => {
-  await planForLab(page, facts);
+  await planForMachines(page, facts);
   plan = planAddress(page);
-  await openStep(page, 'Hosts');
-  await setRoles(page, { node1: ['control plane', 'etcd'], node2: ['worker'], node3: ['worker'] });
   await openStep(page, 'Storage');
   await choose(page, /^Storage$/, /^Longhorn/);
   await field(page, 'storage.replicas').fill('2');

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './console';
-import { createOwner, install, openStep, planAddress, planForLab, review, saved, setRoles } from './journey';
+import { createOwner, install, openStep, planAddress, planForMachines, review, saved } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
 import { startTyped } from './operations';
@@ -45,10 +45,8 @@ async function reviewSwitch(): Promise<void> {
 const lostOn = (host: string, below = folder) => writer.lost(() => lab.ssh(host, `cat ${below}/default-written-*/*`));
 
 test('one host serves volumes that another node reads', async () => {
-  await planForLab(page, facts);
+  await planForMachines(page, facts);
   plan = planAddress(page);
-  await openStep(page, 'Hosts');
-  await setRoles(page, { node1: ['control plane', 'etcd'], node2: ['worker'], node3: ['worker'] });
   await openStep(page, 'Storage');
   await choose(page, /^Storage$/, /^NFS server on hosts/);
   const server = page.getByRole('group', { name: 'Runs on' });
