@@ -36,7 +36,8 @@ runs() {
   [ "$sum" = @{sha256:${manifests}} ] || { echo 'the provisioner is not there, or of another manifest'; return 1; }
   ready=$(kubectl -n ${namespace} get deployment ${deploymentName} -o 'jsonpath={.status.updatedReplicas} {.status.availableReplicas}') || return 1
   [ "$ready" = '${provisionerReplicas} ${provisionerReplicas}' ] || {
-    echo "the provisioner runs \${ready#* } of ${provisionerReplicas} times $(last_warning ${namespace})"
+    ready=\${ready#* }
+    echo "the provisioner runs \${ready:-0} of ${provisionerReplicas} times $(last_warning ${namespace})"
     return 1
   }
 }`;
