@@ -185,7 +185,7 @@ test('what changes in the cluster changes on the page, and is an event', async (
   fake.shut.add(7070);
   await expect(capability('rainbond-console')).toContainText('Down', { timeout: 12_000 });
   await expect(capability('application-entry')).toContainText('no answer on 7070');
-  await expect(capability('application-entry')).toContainText('survives any 1 host only when all is up');
+  await expect(capability('application-entry')).toContainText('survives any 2 hosts only when all is up');
   await expect(capability('kubernetes-api')).toContainText(/survives any 1 host$/);
   await picture(page, 'cluster-degraded-en-light');
   await expect(page.getByRole('list', { name: 'Recent events' })).toContainText('Rainbond console: down');
