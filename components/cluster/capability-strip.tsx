@@ -40,6 +40,8 @@ const Strip = styled('ul')({
     lineHeight: '16px',
     color: 'var(--ink3)',
     overflowWrap: 'anywhere',
+    // An address with its port stays on one line.
+    '@media (max-width: 1360px)': { letterSpacing: '-0.02em' },
   },
   '& .next': {
     display: 'flex',

@@ -26,6 +26,7 @@ const Head = styled('header')({
   '& .under': { fontSize: 12, lineHeight: '18px', color: 'var(--ink2)', marginTop: 2 },
   // A link in a sentence is told by more than its colour.
   '& .under a': { textDecoration: 'underline' },
+  '& .under time': { whiteSpace: 'nowrap' },
   '& .grow': { flex: 1 },
   '& .console': {
     display: 'flex',
