@@ -63,12 +63,13 @@ spec:
  *
  * @param needs steps that make the class
  * @param source a word for where its volumes are, when the class itself doesn't say it
+ * @param firstMountSeconds how long the pod that writes may wait for its volume
  */
 export function storageProof(
   target: Pick<ServiceTarget, 'runner' | 'probeImage'>,
   storageClass: string,
   needs: string[],
-  source = '',
+  { source = '', firstMountSeconds = 300 } = {},
 ): Step {
   const name = JSON.stringify(storageClass);
   const key = `proof_key() { { kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid}{"\\n"}{end}' | sort; kubectl get storageclass ${name} -o 'jsonpath={.metadata.uid}';${source && ` echo ${source};`} } | sha256sum | cut -c1-64; }
@@ -112,7 +113,7 @@ nodes=$(kubectl get nodes -o 'go-template={{range .items}}{{$n := .metadata.name
 writer=$(awk 'NR == 1' <<< "$nodes")
 [ -n "$writer" ] || { echo 'Found no node that takes pods' >&2; exit 1; }
 start writer "$writer" 'set -e; echo ${word} > /data/proof; sync'
-wait_for 300 "a pod on $writer that writes" done_in writer
+wait_for ${firstMountSeconds} "a pod on $writer that writes" done_in writer
 readers=$(awk 'NR > 1' <<< "$nodes")
 [ -n "$readers" ] || { echo "There is one node: it reads what it wrote"; readers=$writer; }
 count=0
@@ -134,7 +135,7 @@ remove true`,
 phase=$(kubectl get namespace ${namespace} --ignore-not-found -o 'jsonpath={.status.phase}')
 [ "\${phase:-gone}" != Active ] || { echo 'Namespace ${namespace} is still there' >&2; exit 1; }
 echo 'What one node writes into a volume of ${storageClass}, the others read'`,
-    deadlineSeconds: { act: 1200 },
+    deadlineSeconds: { act: 900 + firstMountSeconds },
     estimateSeconds: 20,
   });
 }

@@ -88,7 +88,7 @@ echo 'Pods mount their volumes from ${secondary.name}'`,
   });
   // Proved for these nodes before, but with the other server.
   const proof = {
-    ...storageProof(target, storageClass, [pods.id], rootName(volumes)),
+    ...storageProof(target, storageClass, [pods.id], { source: rootName(volumes) }),
     phase: 'verify',
     observe: `${scriptHead}exit 1\n`,
   };

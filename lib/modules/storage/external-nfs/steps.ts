@@ -42,7 +42,11 @@ export function nfsVolumes(
     ...needs,
   ]);
   return {
-    steps: [...clients, provisioner, storageProof(target, storage.storageClass, [provisioner.id], rootName(storage))],
+    steps: [
+      ...clients,
+      provisioner,
+      storageProof(target, storage.storageClass, [provisioner.id], { source: rootName(storage) }),
+    ],
     namespaces: [storageNamespace, storageProofNamespace],
   };
 }

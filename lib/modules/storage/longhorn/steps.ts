@@ -72,7 +72,12 @@ const steps: Steps<'storage', 'longhorn'> = (target, storage) => {
     ...hosts.map(({ id }) => id),
   ]);
   return {
-    steps: [...hosts, installed, storageProof(target, storage.storageClass, [installed.id])],
+    // For the first mount an engine, its copies and an NFS server start one after the other.
+    steps: [
+      ...hosts,
+      installed,
+      storageProof(target, storage.storageClass, [installed.id], { firstMountSeconds: 600 }),
+    ],
     namespaces: [longhornNamespace, storageNamespace, storageProofNamespace],
   };
 };
