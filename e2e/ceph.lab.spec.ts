@@ -1,5 +1,4 @@
 import { expect, type Page, test } from '@playwright/test';
-import { takeover } from '@/lib/modules/storage/ceph/availability';
 import { chooseCeph, disksOf, dropDisk, giveDisk } from './ceph';
 import { type RunningConsole, startConsole } from './console';
 import {
@@ -15,6 +14,7 @@ import {
 } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
+import { expectAsModelled } from './model';
 import { reviewRemoval, startRemoval } from './operations';
 import { endsWell, failureOf } from './run-log';
 import { claim, slowly, startReader, storageIs, writerOn } from './volume-writer';
@@ -123,8 +123,7 @@ test('a host is lost with its disk: writes go on, none is lost, and the page has
   await storageIs(page, plan, /Ceph: .*osds down/);
   await picturesOf(page, 'lab-ceph-degraded', () => expect(page.getByText(/osds down/).first()).toBeVisible(slowly));
   await writer.goesOn();
-  const pause = await writer.longestPause(before);
-  console.log(`lost host: ${pause} s without writes; the plan says ${takeover.from} to ${takeover.to}`);
+  await expectAsModelled(page, 'node3', 'lost', { 'storage-io': 1000 * (await writer.longestPause(before)) });
   expect(await writer.lostFor('node1')).toEqual([]);
 });
 

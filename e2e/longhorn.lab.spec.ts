@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
-import { takeover } from '@/lib/modules/storage/longhorn/availability';
 import { type RunningConsole, startConsole } from './console';
 import { createOwner, field, install, openStep, planAddress, planForMachines, review, saved } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
+import { expectAsModelled } from './model';
 import { reviewRemoval, startRemoval } from './operations';
 import { choose } from './rainbond';
 import { endsWell } from './run-log';
@@ -93,9 +93,7 @@ test('the host that serves the volume loses its power: writes go on, and the pag
   const before = (await writer.acknowledged()).length;
   await lab.run('kill', server);
   await writer.goesOn();
-  console.log(
-    `lost host: ${await writer.longestPause(before)} s without writes; the plan says ${takeover.from} to ${takeover.to}`,
-  );
+  await expectAsModelled(page, server, 'powered-off', { 'storage-io': 1000 * (await writer.longestPause(before)) });
   expect(await ofVolume('written', 'volumes', '.status.currentNodeID')).toBe(other);
   await storageIs(page, plan, 'Degraded');
 });

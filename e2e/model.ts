@@ -1,6 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, type Page } from '@playwright/test';
 import { assess } from '../lib/plan/availability/assess';
-import { failureOf } from '../lib/plan/availability/failure';
+import { type FailureMode, failureOf } from '../lib/plan/availability/failure';
 import { modelOf } from '../lib/plan/availability/model';
 import { atLeast, type CapabilityId } from '../lib/plan/availability/requirement';
 import { planFromYaml } from '../lib/plan/plan-yaml';
@@ -10,11 +11,12 @@ import { planAddress } from './journey';
  * Holds what clients saw after the loss of a host against what the availability model says of the open plan: what it calls down stayed away,
  * and all else came back. Seconds are printed side by side, since they depend on the machine.
  *
- * @param measured ms without service; null: it never came back
+ * @param measured ms without service; null: it didn't come back by itself
  */
 export async function expectAsModelled(
   page: Page,
   host: string,
+  mode: FailureMode,
   measured: Partial<Record<CapabilityId, number | null>>,
 ): Promise<void> {
   const answer = await page.request.get(`${planAddress(page).replace('/plans/', '/api/plans/')}/export?format=yaml`);
@@ -23,14 +25,30 @@ export async function expectAsModelled(
   const model = modelOf(plan, {});
   const lost = model.hosts.flatMap(({ id, name }) => (name === host ? [id] : []));
   expect(lost).toHaveLength(1);
-  const verdicts = assess(model, failureOf(model, lost, 'lost'));
+  const verdicts = assess(model, failureOf(model, lost, mode));
   for (const [id, ms] of Object.entries(measured)) {
     const verdict = verdicts.find(({ capability }) => capability === id);
     if (!verdict) throw new Error(`the model has no ${id}`);
     const { state, back } = verdict;
     console.log(
-      `${id}: ${ms} ms; the model: ${state}${back.kind === 'seconds' ? `, ${back.from} to ${back.to} s` : ''}`,
+      `${host} ${mode}, ${id}: ${ms === null ? 'stays out' : `${ms} ms`}; the model: ${state}${back.kind === 'seconds' ? `, ${back.from} to ${back.to} s` : ''}`,
     );
     expect(ms === null, id).toBe(atLeast(state, 'down'));
   }
+}
+
+/**
+ * Milliseconds until writes go on after a failure that has just begun; null after half a minute without any.
+ *
+ * @param written rises with each acknowledged write
+ */
+export async function pauseOf(written: () => number | Promise<number>): Promise<number | null> {
+  const began = Date.now();
+  // One may have been under way.
+  const atMost = (await written()) + 1;
+  while (Date.now() - began < 30_000) {
+    await sleep(1_000);
+    if ((await written()) > atMost) return Date.now() - began;
+  }
+  return null;
 }

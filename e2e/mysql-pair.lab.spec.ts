@@ -13,6 +13,7 @@ import {
 } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
+import { expectAsModelled, pauseOf } from './model';
 import { nameMysqlImages, startCommitting, withoutPower } from './mysql';
 import { startTyped } from './operations';
 import { choose } from './rainbond';
@@ -140,6 +141,7 @@ test('the primary hands over; the plan says so, and an install changes nothing',
 test('the primary loses its power: nothing writes until the replica is promoted, and the old one comes back as its replica', async () => {
   await committing('the primary is lost', async (writer) => {
     await withoutPower(['node2'], async () => {
+      await expectAsModelled(page, 'node2', 'powered-off', { database: await pauseOf(writer.last) });
       await expect.poll(() => stateOf('node1')).toMatch(/^reads only/);
       await switchTo('node1', 'node2');
       await writer.goesOn();
@@ -154,6 +156,7 @@ test('the primary loses its power: nothing writes until the replica is promoted,
 test('the replica is lost with its disk: commits wait until the primary goes on alone, and a new machine follows', async () => {
   await committing('the replica is lost', async (writer) => {
     await lab.run('down', 'node2');
+    await expectAsModelled(page, 'node2', 'lost', { database: await pauseOf(writer.last) });
     await expect.poll(() => stateOf('node1')).toMatch(/^holds commits back/);
     await ready(0);
     await switchTo('node1', 'node2');
@@ -223,6 +226,7 @@ test('made asynchronous by the next install, the primary writes on when its repl
   await endsWell(page, page.getByText('Kubernetes runs on 3 nodes'));
   await committing('an asynchronous replica is lost', (writer) =>
     withoutPower(['node1'], async () => {
+      await expectAsModelled(page, 'node1', 'powered-off', { database: await pauseOf(writer.last) });
       await expect.poll(() => lab.nodes('node3').catch(String)).toContain('node1 NotReady');
       await writer.goesOn();
     }),

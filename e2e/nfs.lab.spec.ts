@@ -3,6 +3,7 @@ import { type RunningConsole, startConsole } from './console';
 import { createOwner, install, openStep, planAddress, planForMachines, review, saved } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picturesOf } from './looks';
+import { expectAsModelled, pauseOf } from './model';
 import { startTyped } from './operations';
 import { choose } from './rainbond';
 import { endsWell } from './run-log';
@@ -93,6 +94,8 @@ test('the primary hands over, and nothing that was saved is lost', async () => {
 test('the primary loses its power; the switch loses only what its page says', async () => {
   const before = (await writer.acknowledged()).length;
   await lab.run('kill', 'node3');
+  const pause = await pauseOf(async () => (await writer.acknowledged()).length);
+  await expectAsModelled(page, 'node3', 'powered-off', { 'storage-io': pause });
   await storageIs(page, plan, 'node3 doesn’t answer');
   await reviewSwitch();
   await expect(page.getByText(/may still be serving/).first()).toBeVisible();

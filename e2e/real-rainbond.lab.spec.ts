@@ -317,7 +317,7 @@ test('a host is killed with its disk while it holds both addresses and writes; t
   const [database, api] = [await startCommitting(facts, stays), await startWriting(kubeconfig, stays)];
   const outage = await killUnderLoad(facts, lost, 'with its disk');
   // The model has the addresses on the first host, in whose place the lost one was.
-  await expectAsModelled(page, 'web-a', {
+  await expectAsModelled(page, 'web-a', 'lost', {
     database: await nothingLost(database),
     'kubernetes-api': await nothingLost(api, 'the API'),
     'application-entry': outage.application,
