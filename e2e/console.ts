@@ -64,8 +64,14 @@ async function openNowhere(): Promise<{ url: string; close: () => void }> {
 /** The certificate of a console that speaks TLS is the test's own. */
 const anyCertificate = new Agent({ connect: { rejectUnauthorized: false } });
 
-/** @param environment what is undefined is left out */
-export async function startConsole(environment: Record<string, string | undefined> = {}): Promise<RunningConsole> {
+/**
+ * @param environment what is undefined is left out
+ * @param afterwards ends what this console alone needed, when it has stopped or could not start
+ */
+export async function startConsole(
+  environment: Record<string, string | undefined> = {},
+  afterwards?: () => Promise<void>,
+): Promise<RunningConsole> {
   const dataDir = await mkdtemp(join(tmpdir(), 'slipway-e2e-'));
   const port = await freePort();
   const url = `${environment.SLIPWAY_TLS_CERT_FILE ? 'https' : 'http'}://127.0.0.1:${port}`;
@@ -110,7 +116,22 @@ export async function startConsole(environment: Record<string, string | undefine
     }
   }
 
-  await start();
+  async function stop(page?: Page): Promise<void> {
+    await page?.context().close();
+    child.kill('SIGTERM');
+    await exited(child);
+    nowhere.close();
+    // PostgreSQL doesn't run as root, and its user can't enter this folder: a console of root keeps the database elsewhere.
+    const database = await notedPlace(dataDir);
+    if (database) await rm(dirname(database), { recursive: true, force: true });
+    await rm(dataDir, { recursive: true, force: true });
+    await afterwards?.();
+  }
+
+  await start().catch(async (error: unknown) => {
+    await stop();
+    throw error;
+  });
   return {
     url,
     dataDir,
@@ -124,16 +145,7 @@ export async function startConsole(environment: Record<string, string | undefine
       await exited(child);
     },
     restart: start,
-    async stop(page) {
-      await page?.context().close();
-      child.kill('SIGTERM');
-      await exited(child);
-      nowhere.close();
-      // PostgreSQL doesn't run as root, and its user can't enter this folder: a console of root keeps the database elsewhere.
-      const database = await notedPlace(dataDir);
-      if (database) await rm(dirname(database), { recursive: true, force: true });
-      await rm(dataDir, { recursive: true, force: true });
-    },
+    stop,
   };
 }
 
@@ -143,15 +155,12 @@ export async function startConsoleWithDatabase(): Promise<{ running: RunningCons
   // Closed to PostgreSQL's user, the database would go to /var/lib/slipway, and stay there.
   await chmod(folder, 0o755);
   const cluster = await openCluster(await findDataDirectory(folder));
-  const running = await startConsole({ DATABASE_URL: cluster.url });
   const database = new Client({ connectionString: cluster.url });
   await database.connect();
-  const stopConsole = running.stop;
-  running.stop = async (page) => {
-    await stopConsole(page);
+  const running = await startConsole({ DATABASE_URL: cluster.url }, async () => {
     await database.end();
     await cluster.stop();
     await rm(folder, { recursive: true, force: true });
-  };
+  });
   return { running, database };
 }
