@@ -13,6 +13,7 @@ import {
   planAddress,
 } from './journey';
 import { type LabFacts, lab } from './lab';
+import { picture } from './looks';
 import { endsWell, expectWholeLog, readLikeAPerson } from './run-log';
 
 /** What goes wrong between the console and a real host, each said at the host; and a step that fails and is retried. */
@@ -78,6 +79,7 @@ test('a VIP outside the subnet that the host is in is an error at the VIP', asyn
   const said = (await saidAt('entry.api.address')).locator('[data-severity="block"]');
   await expect(said).toContainText('192.168.5.5');
   await expect(said).toContainText(`${facts.hosts[0]?.address.replace(/\.\d+$/, '.0')}/24`);
+  await picture(page, 'lab-entry-error-en-light');
   await field(page, 'entry.api.address').fill(facts.vip);
   await expect(said).toHaveCount(0);
   await openStep(page, 'Hosts and roles');

@@ -1,6 +1,6 @@
 'use client';
 import { useTranslations } from 'next-intl';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode, useId } from 'react';
 import { CheckField } from '@/components/ui/check-field';
 import { Field } from '@/components/ui/field';
 import { Segmented } from '@/components/ui/segmented';
@@ -14,7 +14,8 @@ import { DiskChoice } from './disk-choice';
 import { useEditor, usePlan } from './editor-context';
 import { CheckGroup, Quiet, TwoFields } from './editor-layout';
 import { OptionList } from './option-list';
-import { DeclaredField, PlanField, PlanNumber } from './plan-field';
+import { DeclaredField, FieldFindings, PlanField, PlanNumber } from './plan-field';
+import { findingsAt } from './section-status';
 
 type Values = Record<string, unknown>;
 type AnyField = FormField<Values>;
@@ -40,10 +41,12 @@ function changedAt(plan: Plan, section: FormSection, change: Values): Plan {
 export const fieldsOf = (section: FormSection, kind: string): readonly AnyField[] =>
   (form[wayTo(section)[0]] as Partial<Record<string, readonly AnyField[]>>)[kind] ?? [];
 
+const isText = (field: AnyField): boolean => !field.as || field.as === 'text';
+
 /** Fields that take half of the form's width. */
 const isNarrow = (field: AnyField): boolean =>
   ['number', 'segments'].includes(field.as ?? '') ||
-  ((!field.as || field.as === 'text') && !('hint' in field && field.hint) && !('rows' in field && field.rows));
+  (isText(field) && !('hint' in field && field.hint) && !('rows' in field && field.rows));
 
 /** The fields of what the plan has chosen for a section, as its module lists them. */
 export function ModuleForm({ section }: { section: FormSection }) {
@@ -56,16 +59,46 @@ export function ModuleForm({ section }: { section: FormSection }) {
     if (last?.[0] && isNarrow(last[0]) && isNarrow(field)) last.push(field);
     else groups.push([field]);
   }
-  return groups.map((fields) => {
-    const drawn = fields.map((field) => <OneField key={keyOf(field)} section={section} field={field} />);
-    return fields.length > 1 ? <TwoFields key={keyOf(fields[0])}>{drawn}</TwoFields> : drawn;
-  });
+  return groups.map((fields) =>
+    fields.length > 1 ? (
+      <SideBySide key={keyOf(fields[0])} section={section} fields={fields} />
+    ) : (
+      fields.map((field) => <OneField key={keyOf(field)} section={section} field={field} />)
+    ),
+  );
+}
+
+/** Findings about a text run to several sentences, so they take the whole width below its row. */
+function SideBySide({ section, fields }: { section: FormSection; fields: AnyField[] }) {
+  const id = useId();
+  const { findings } = useEditor();
+  const saidIn = (field: AnyField) => `${id}-${keyOf(field)}`;
+  const rows = fields.flatMap((_, at) => (at % 2 === 0 ? [fields.slice(at, at + 2)] : []));
+  return (
+    <TwoFields>
+      {rows.map((row) => (
+        <Fragment key={keyOf(row[0])}>
+          {row.map((field) => (
+            <OneField key={keyOf(field)} section={section} field={field} saidIn={saidIn(field)} />
+          ))}
+          {row.filter(isText).map((field) => (
+            <FieldFindings
+              key={saidIn(field)}
+              id={saidIn(field)}
+              findings={findingsAt(findings, `${section}.${keyOf(field)}`)}
+              style={{ gridColumn: '1 / -1', marginTop: -12 }}
+            />
+          ))}
+        </Fragment>
+      ))}
+    </TwoFields>
+  );
 }
 
 const keyOf = (field: AnyField | undefined): string =>
   !field ? '' : 'name' in field ? field.name : field.as === 'hosts' ? field.role : field.as;
 
-function OneField({ section, field }: { section: FormSection; field: AnyField }): ReactNode {
+function OneField({ section, field, saidIn }: { section: FormSection; field: AnyField; saidIn?: string }): ReactNode {
   const t = useTranslations('modules');
   const editor = useTranslations('editor');
   const plan = usePlan();
@@ -185,6 +218,7 @@ function OneField({ section, field }: { section: FormSection; field: AnyField })
           path={path}
           label={label}
           hint={field.hint && t(`${texts}.hints.${key}`, field.hint === true ? {} : field.hint)}
+          saidIn={saidIn}
           aside={field.optional && editor('optional')}
           placeholder={field.optional ? t(`${texts}.empty.${key}`) : field.placeholder}
           value={String(chosen[key])}

@@ -3,7 +3,7 @@ import InputAdornment from '@mui/material/InputAdornment';
 import { styled } from '@mui/material/styles';
 import TextField from '@mui/material/TextField';
 import { useTranslations } from 'next-intl';
-import { type ReactNode, useState } from 'react';
+import { type CSSProperties, type ReactNode, useState } from 'react';
 import { Field } from '@/components/ui/field';
 import { findingGlyphs } from '@/components/ui/finding-tones';
 import { Glyph } from '@/components/ui/glyph';
@@ -27,11 +27,11 @@ const Said = styled('div')({
 });
 
 /** What is said about one field, below it. */
-export function FieldFindings({ findings, id }: { findings: Finding[]; id?: string }) {
+export function FieldFindings({ findings, id, style }: { findings: Finding[]; id?: string; style?: CSSProperties }) {
   const text = useFindingText();
   const t = useTranslations('ui');
   return (
-    <div id={id} hidden={findings.length === 0}>
+    <div id={id} hidden={findings.length === 0} style={style}>
       {findings.map((finding) => {
         const { title, detail } = text(finding);
         return (
