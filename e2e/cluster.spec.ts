@@ -2,6 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { expect, type Page, test } from '@playwright/test';
 import type { Client } from 'pg';
 import { cluster as clusterAnswer } from '../app/api/v1/answers';
+import { fakePod, paths } from '../lib/cluster/testing';
 import { TestS3 } from '../lib/operations/snapshots/copies/testing-s3';
 import { planToYaml } from '../lib/plan/plan-yaml';
 import { fakeRunbook } from '../lib/runs/fake-runbook';
@@ -191,6 +192,24 @@ test('what changes in the cluster changes on the page, and is an event', async (
   await expect(page.getByRole('list', { name: 'Recent events' })).toContainText('Rainbond console: down');
   fake.shut.delete(7070);
   await expect(capability('rainbond-console')).toContainText('Up', { timeout: 20_000 });
+});
+
+test('replicas that have come to run on one node are named, until one has moved', async () => {
+  const moveTo = (node: string) =>
+    fake.api.show(
+      paths.rainbondPods,
+      fakePod('rbd-hub-1', { namespace: 'rbd-system', node, labels: { name: 'rbd-hub' } }),
+    );
+  const point = page.locator('[data-point="one-node"]');
+  moveTo('node-1');
+  await expect(point).toContainText(/rbd-hub.*node-1/);
+  await expect(point).toContainText('Delete one of its pods');
+  await expect(page.locator('[data-component="rbd-hub"]')).toContainText('one node');
+  await picturesOf(page, 'cluster-one-node', () => point.scrollIntoViewIfNeeded());
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await expect(point).toBeVisible();
+  moveTo('node-2');
+  await expect(point).toBeHidden();
 });
 
 test('downloads are for who may read them, and on record', async () => {

@@ -202,7 +202,7 @@ function Installed(props: ClusterPageProps & { installed: InstalledCluster }) {
             {withRainbond && <EventList {...{ planId, past }} events={view?.events ?? []} />}
           </NodeTable>
           {withRainbond ? (
-            <ComponentTable rainbond={view?.rainbond ?? null} old={old} />
+            <ComponentTable rainbond={view?.rainbond ?? null} points={view?.points ?? []} old={old} />
           ) : (
             <section className="card" aria-label={t('events.title')}>
               <CardHead>

@@ -5,11 +5,14 @@ import { Mono } from '@/components/ui/mono';
 import { State, type StateName } from '@/components/ui/state';
 import { Tag } from '@/components/ui/tag';
 import { useNameList } from '@/components/ui/use-name-list';
+import type { HiddenPoint } from '@/lib/cluster/view';
 import type { RainbondComponent, RainbondState } from '@/lib/kubernetes/rainbond/state';
 import { CardHead, PlainTable } from './cluster-frame';
 
+type ComponentTableProps = { rainbond: RainbondState | null; points: HiddenPoint[]; old: boolean };
+
 /** Rainbond's components: how many of each are ready, where, and which have one place only. */
-export function ComponentTable({ rainbond, old }: { rainbond: RainbondState | null; old: boolean }) {
+export function ComponentTable({ rainbond, points, old }: ComponentTableProps) {
   const t = useTranslations('cluster.components');
   const components = rainbond?.components ?? [];
   const ready = components.filter((each) => each.ready >= each.wanted && each.wanted > 0).length;
@@ -35,7 +38,7 @@ export function ComponentTable({ rainbond, old }: { rainbond: RainbondState | nu
           </thead>
           <tbody>
             {components.map((component) => (
-              <Row key={component.name} component={component} />
+              <Row key={component.name} component={component} points={points} />
             ))}
           </tbody>
         </PlainTable>
@@ -49,11 +52,14 @@ function glyphOf({ ready, wanted }: RainbondComponent): StateName {
   return ready < wanted ? 'degraded' : 'passed';
 }
 
-function Row({ component }: { component: RainbondComponent }) {
+function Row({ component, points }: { component: RainbondComponent; points: HiddenPoint[] }) {
   const t = useTranslations('cluster.components');
   const list = useNameList();
   const { name, ready, wanted, pods } = component;
   const nodes = [...new Set(pods.map(({ node }) => node).filter(Boolean))].toSorted();
+  const single = (['one-replica', 'one-node'] as const).find((kind) =>
+    points.some((point) => point.kind === kind && point.subject === name),
+  );
   const ill = pods.filter((pod) => !pod.ready).map(({ state }) => state);
   return (
     <tr data-component={name}>
@@ -68,10 +74,10 @@ function Row({ component }: { component: RainbondComponent }) {
         {ill.length > 0 && <span style={{ color: 'var(--warn)' }}> {[...new Set(ill)].join(' ')}</span>}
       </td>
       <td style={{ textAlign: 'right' }}>
-        {wanted === 1 && (
+        {single && (
           <Tag data-tone="warn">
             <Glyph of="degraded" size={12} />
-            {t('oneReplica')}
+            {t(single)}
           </Tag>
         )}
       </td>

@@ -6,7 +6,7 @@ import type { HiddenPoint } from '@/lib/cluster/view';
 import { CardHead, PlainTable } from './cluster-frame';
 import { stateGlyphs } from './state-looks';
 
-/** What has one place only without any role or number of replicas saying so, with its state now. */
+/** What has one place only without any role or number of replicas saying so, with its state now and what to do. */
 export function PointList({ points, old }: { points: HiddenPoint[]; old: boolean }) {
   const t = useTranslations('cluster.points');
   if (points.length === 0) return null;
@@ -23,6 +23,7 @@ export function PointList({ points, old }: { points: HiddenPoint[]; old: boolean
             <th scope="col">{t('where')}</th>
             <th scope="col">{t('now')}</th>
             <th scope="col">{t('meaning')}</th>
+            <th scope="col">{t('remedy')}</th>
           </tr>
         </thead>
         <tbody>
@@ -36,6 +37,7 @@ export function PointList({ points, old }: { points: HiddenPoint[]; old: boolean
                 <State of={stateGlyphs[state]} label={t(`state.${state}`)} />
               </td>
               <td>{t(`kind.${kind}`)}</td>
+              <td>{t(`remedies.${kind}`)}</td>
             </tr>
           ))}
         </tbody>

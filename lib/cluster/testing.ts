@@ -42,7 +42,7 @@ type PodOptions = {
   ready?: boolean;
 };
 
-function fakePod(name: string, options: PodOptions) {
+export function fakePod(name: string, options: PodOptions) {
   const { namespace, node, cpu = '100m', memory = '128Mi', labels = {}, claim, ready = true } = options;
   return {
     metadata: { name, namespace, labels },

@@ -143,6 +143,15 @@ it.each([
   expect(of('etcd-quorum', { etcd: answered(found, at) })).toBe(expected);
 });
 
+it('etcd names the members that don’t vote: by their hosts, or by an address that the plan lacks', () => {
+  const plan = samplePlan((each) => {
+    each.hosts = each.hosts.map((host, index) => ({ ...host, internalAddress: `10.0.0.${index}` }));
+  });
+  const readings = well({ etcd: answered(members(true, false, true, true, false), at) });
+  const found = capabilitiesNow({ plan, readings }).find(({ id }) => id === 'etcd-quorum');
+  expect(found?.detail.values).toEqual({ votes: 3, of: 5, quorum: 3, away: 2, hosts: 'node-2, 10.0.0.4' });
+});
+
 it('etcd is down with a full database, though every member votes', () => {
   expect(of('etcd-quorum', { etcdSpace: answered({ bytes: 99, used: 9, of: 99, full: true }, at) })).toBe(
     'down etcdFull',

@@ -1,5 +1,6 @@
 import { runsEtcdAlone } from '@/lib/plan/etcd-layout';
 import { quorum } from '@/lib/plan/quorum';
+import { internalAddressOf } from '@/lib/plan/schema';
 import { current } from '../reading';
 import { type Judge, say, unknown } from './say';
 
@@ -21,13 +22,17 @@ export const kubernetesApi: Judge = ({ readings: { api } }) => {
 };
 
 /** Members that vote, against what makes a majority (etcd's FAQ). With a full database they vote, and nothing is written. */
-export const etcdQuorum: Judge = ({ readings: { etcd, etcdSpace } }) => {
+export const etcdQuorum: Judge = ({ plan, readings: { etcd, etcdSpace } }) => {
   const members = current(etcd);
   if (!members) return unknown('etcd-quorum', [etcd]);
   const voters = members.filter(({ learner }) => !learner);
   const votes = voters.filter((member) => member.votes).length;
   const needed = quorum(voters.length);
-  const values = { votes, of: voters.length, quorum: needed };
+  // A host that runs etcd alone is no node, so nothing else names it.
+  const away = members
+    .filter((member) => !member.votes)
+    .map(({ address }) => plan.hosts.find((host) => internalAddressOf(host) === address)?.name ?? address);
+  const values = { votes, of: voters.length, quorum: needed, away: away.length, hosts: away.join(', ') };
   if (voters.length === 0 || votes < needed) return say('etcd-quorum', [etcd], 'down', 'etcdLost', values);
   if (current(etcdSpace)?.full) return say('etcd-quorum', [etcd, etcdSpace], 'down', 'etcdFull');
   return say('etcd-quorum', [etcd], votes < members.length ? 'degraded' : 'up', 'etcd', values);
