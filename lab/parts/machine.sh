@@ -18,7 +18,8 @@ kernel_has() {
     br_netfilter) [ -d /proc/sys/net/bridge ] || modprobe -q br_netfilter 2> /dev/null ;;
     vxlan | bridge | veth)
       local kind=$1 type
-      case $kind in vxlan) type='vxlan id 1 dstport 0' ;; *) type=$kind ;; esac
+      # An id can be there once, and two commands may ask at the same time.
+      case $kind in vxlan) type="vxlan id $$ dstport 0" ;; *) type=$kind ;; esac
       # shellcheck disable=SC2086
       ip link add "lp$$$kind" type $type 2> /dev/null && ip link del "lp$$$kind" ;;
   esac
