@@ -97,6 +97,8 @@ type StorageTraits<C> = Common<C> & {
   storageClass?(chosen: C): { name: string; shared: boolean };
   /** Copies of each volume, on different hosts that take pods. */
   copies?(chosen: C): number;
+  /** It deletes a lost host's pods that have its volumes, so that a StatefulSet goes on without a person. */
+  freesPods?: true;
   /** GiB that a disk of each of so many hosts needs for claims of that size; absent: volumes lie elsewhere. */
   diskGib?(chosen: C, claimedGib: number, hosts: number): number;
 };
@@ -140,8 +142,8 @@ export type RainbondTraits<C = Rainbond> = {
   /** What nodes need, without the repository: `rbd-api:v6.9.3-release`; `from`, `to`: charts that were read for it;
    * `sharedClass`: several nodes may mount a volume of the plan's StorageClass. */
   chartImages: { from: string; to: string; of(plan: Plan, rainbond: Rainbond, sharedClass: boolean): string[] };
-  /** Components that the chart runs once, whatever the plan says; keys that ICU can select on. */
-  once(plan: Plan): string[];
+  /** Components that the chart runs once, whatever the plan says, by keys that ICU can select on. A StatefulSet has a volume too. */
+  once(plan: Plan): Record<string, 'stateless' | 'volume' | 'stateful-set'>;
   /** What its gateway listens on, on its host. */
   gatewayPorts: readonly number[];
   /** Answers on a gateway's host while it can serve. */

@@ -54,6 +54,7 @@ export const ruleSources = {
   'database.first-build-data': 'rainbond-5-17',
   'database.pinned': 'rainbond-volumes',
   'database.stateful': 'kubernetes-stateful',
+  'database.freed': 'kubernetes-stateful',
   'database.pinned-data': 'rainbond-volumes',
   'database.group': 'mysql-group',
   'database.group-data': 'mysql-group',

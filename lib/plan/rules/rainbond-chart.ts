@@ -173,7 +173,7 @@ export const planRainbondPlain = rule('plan.rainbond.plain', 'rainbond', ({ plan
   const say = (what: string, path: string) => found.push({ severity: 'info', path, values: { what } });
   if (database.kind === 'external' && database.credential !== '') say('database', 'database.credential');
   if (registry.kind === 'external' && registry.credential !== '') say('registry', 'registry.credential');
-  if (lineOf(rainbond.kind).once(plan).includes('minio')) say('minio', 'rainbond.kind');
+  if ('minio' in lineOf(rainbond.kind).once(plan)) say('minio', 'rainbond.kind');
   return found;
 });
 

@@ -253,11 +253,16 @@ describe('plan.rainbond.domain', () => {
 });
 
 describe('plan.rainbond.single', () => {
-  const once = (components: string[], pinned: 'yes' | 'no' = 'no') =>
-    components.map((component) => ({
+  /** Each as `monitor pinned waits`. */
+  const once = (...components: string[]) =>
+    components.map((each) => ({
       severity: 'info' as const,
       path: 'rainbond.kind',
-      values: { component, pinned },
+      values: {
+        component: each.split(' ')[0] ?? '',
+        pinned: each.includes('pinned') ? 'yes' : 'no',
+        waits: each.includes('waits') ? 'yes' : 'no',
+      },
     }));
   const changed = (kind: '5.17' | '6.x', change: (plan: Plan) => void) => ({
     plan: (plan: Plan) => withRainbond(plan, kind, change),
@@ -267,30 +272,51 @@ describe('plan.rainbond.single', () => {
     accepted: [{ title: 'no Rainbond' }],
     rejected: [
       {
-        title: '6.x on NFS',
+        title: '6.x on NFS, where the pod of a StatefulSet waits for its host',
         plan: withRainbond,
-        findings: once(['operator', 'mq', 'monitor', 'minio']),
+        findings: once('operator', 'mq', 'monitor waits', 'minio waits'),
       },
       {
-        title: '6.x with everything built in, pinned to hosts, and one console',
+        title: '6.x on Longhorn, which deletes such a pod',
+        ...changed('6.x', (plan) => {
+          plan.storage = { kind: 'longhorn', replicas: 3, storageClass: 'longhorn' };
+        }),
+        findings: once('operator', 'mq', 'monitor', 'minio'),
+      },
+      {
+        title: '6.x that asks for shared volumes, and has no storage for them',
+        ...changed('6.x', (plan) => {
+          plan.storage = { kind: 'built-in' };
+        }),
+        findings: once('operator', 'mq', 'monitor pinned waits', 'minio pinned waits'),
+      },
+      {
+        title: '6.x with everything built in and one console: what has a volume is pinned',
         ...changed('6.x', (plan) => {
           plan.storage = { kind: 'built-in' };
           plan.database = { kind: 'built-in' };
           Object.assign(plan.rainbond, { sharedVolumes: false, consoleReplicas: 1 });
         }),
-        findings: once(['console', 'operator', 'mq', 'monitor', 'minio', 'db'], 'yes'),
+        findings: once(
+          'console pinned',
+          'operator',
+          'mq',
+          'monitor pinned waits',
+          'minio pinned waits',
+          'db pinned waits',
+        ),
       },
       {
         title: '5.17 with enableHA',
         ...changed('5.17', () => {}),
-        findings: once(['operator', 'eventlog', 'monitor', 'resourceProxy']),
+        findings: once('operator', 'eventlog waits', 'monitor waits', 'resourceProxy'),
       },
       {
         title: '5.17 without it',
         ...changed('5.17', ({ rainbond }) => {
           Object.assign(rainbond, { enableHA: false });
         }),
-        findings: once(['operator', 'eventlog', 'monitor', 'resourceProxy', 'mq']),
+        findings: once('operator', 'eventlog waits', 'monitor waits', 'resourceProxy', 'mq'),
       },
     ],
   });

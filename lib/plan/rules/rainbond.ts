@@ -1,7 +1,8 @@
 import { z } from 'zod';
-import { lineOf } from '@/lib/modules/of-plan';
+import { lineOf, traitsOf } from '@/lib/modules/of-plan';
 import { setSharedVolumes } from '@/lib/modules/rainbond/6.x/rules';
 import { onAttachedVolumes } from '@/lib/plan/attached-volumes';
+import { volumePlace } from '@/lib/plan/availability/requirements/volumes';
 import { chartSourceOf } from '@/lib/plan/chart-source';
 import type { FindingFix } from '@/lib/plan/finding';
 import { fix } from '@/lib/plan/fixes/fix';
@@ -111,16 +112,24 @@ export const planRainbondDomain = rule('plan.rainbond.domain', 'rainbond', ({ pl
   return [{ severity: 'block', path, values: { problem: 'format', found } }];
 });
 
-/** Each comes back on another host after about six minutes (node monitor 50 s, eviction 300 s), unless its volume is pinned. */
+/**
+ * Each comes back on another host after about six minutes (node monitor 50 s, eviction 300 s), unless its volume is pinned, or it is a
+ * StatefulSet's: Kubernetes replaces such a pod only when it is known to be gone.
+ */
 export const planRainbondSingle = rule('plan.rainbond.single', 'rainbond', ({ plan }) => {
   if (plan.rainbond.kind === 'none') return [];
-  const pinned = 'sharedVolumes' in plan.rainbond && !plan.rainbond.sharedVolumes;
-  const consoleOnce = plan.rainbond.console && plan.rainbond.consoleReplicas === 1 ? ['console'] : [];
-  return [...consoleOnce, ...lineOf(plan.rainbond.kind).once(plan)].map(
-    (component): Found => ({
+  const onHost = volumePlace(plan) === 'host';
+  const { freesPods } = traitsOf('storage', plan.storage.kind);
+  const consoleOnce = plan.rainbond.console && plan.rainbond.consoleReplicas === 1 && { console: 'volume' };
+  return Object.entries({ ...consoleOnce, ...lineOf(plan.rainbond.kind).once(plan) }).map(
+    ([component, runs]): Found => ({
       severity: 'info',
       path: 'rainbond.kind',
-      values: { component, pinned: pinned ? 'yes' : 'no' },
+      values: {
+        component,
+        pinned: onHost && runs !== 'stateless' ? 'yes' : 'no',
+        waits: runs === 'stateful-set' && !freesPods ? 'yes' : 'no',
+      },
     }),
   );
 });

@@ -174,6 +174,12 @@ export const rainbondPlans: Expectation[] = [
     points: [1, 2, 3],
   },
   {
+    name: "6.x's own MySQL on Longhorn starts on another host by itself",
+    from: 'services.md: nodeDownPodDeletionPolicy',
+    plan: buildPlan(three, { ...outside, database: { kind: 'built-in' }, storage: { kind: 'longhorn' } }),
+    fails: { '2': { database: '~degraded' }, '1 2': { database: '~down' } },
+  },
+  {
     name: "6.x's own MySQL on local-path may lose its data with any host's disk",
     from: 'availability.md: local-path data is lost with the disk',
     plan: buildPlan(three, { ...outside, database: { kind: 'built-in' }, storage: { kind: 'built-in' } }),

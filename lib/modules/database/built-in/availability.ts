@@ -3,9 +3,9 @@ import { pinned, replicated } from '@/lib/plan/availability/requirements/pods';
 import { require, requireDisk } from '@/lib/plan/availability/requirements/require';
 import { volumePlace } from '@/lib/plan/availability/requirements/volumes';
 import type { Availability } from '../../module';
-import { rainbondOf } from '../../of-plan';
+import { rainbondOf, traitsOf } from '../../of-plan';
 
-/** On a volume it is one pod, a StatefulSet's: on a dead node it isn't replaced until the node is removed. */
+/** On a volume it is one pod, a StatefulSet's: on a dead node it isn't replaced until the node is removed, or the storage deletes it. */
 const availability: Availability<'database', 'built-in'> = (plan) => {
   if (rainbondOf(plan).databaseOnBuildHost) {
     const first = withRole(plan, 'build').slice(0, 1);
@@ -21,6 +21,8 @@ const availability: Availability<'database', 'built-in'> = (plan) => {
       requireDisk('database.pinned-data', 'database-server', hosts, hosts.length || 1, { placeUnknown: true }),
     ];
   }
+  if (traitsOf('storage', plan.storage.kind).freesPods)
+    return [replicated(plan, 'database.freed', 'database-server', hosts, 1)];
   const { heals: _, now: __, ...stateful } = replicated(plan, 'database.stateful', 'database-server', hosts, 1);
   return [{ ...stateful, need: hosts.length || 1, person: { act: 'remove-node' }, rebuild: 'remove-node' }];
 };

@@ -43,10 +43,13 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '5.17' }>> = {
       ];
     },
   },
-  once: ({ rainbond }) => [
-    ...['operator', 'eventlog', 'monitor', 'resourceProxy'],
-    ...('enableHA' in rainbond && rainbond.enableHA ? [] : ['mq']),
-  ],
+  once: ({ rainbond }) => ({
+    operator: 'stateless',
+    eventlog: 'stateful-set',
+    monitor: 'stateful-set',
+    resourceProxy: 'volume',
+    ...(!('enableHA' in rainbond && rainbond.enableHA) && { mq: 'stateless' }),
+  }),
   // Its makers' documentation.
   gatewayPorts: [80, 443, 6060, 7070, 8443, 10254, 18080, 18081],
   gatewayHealth: 'http://localhost:10254/healthz',

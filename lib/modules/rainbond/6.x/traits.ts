@@ -57,7 +57,13 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '6.x' }>> = {
       ];
     },
   },
-  once: ({ database }) => ['operator', 'mq', 'monitor', 'minio', ...(database.kind === 'built-in' ? ['db'] : [])],
+  once: ({ database }) => ({
+    operator: 'stateless',
+    mq: 'stateless',
+    monitor: 'stateful-set',
+    minio: 'stateful-set',
+    ...(database.kind === 'built-in' && { db: 'stateful-set' }),
+  }),
   // Its APISIX configuration.
   gatewayPorts: [80, 443, 6060, 7070, 8443, 7080, 8889, 9180, 8099],
   gatewayHealth: 'http://localhost/',

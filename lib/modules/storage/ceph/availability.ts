@@ -9,7 +9,7 @@ const minSize = (copies: number): number => copies - Math.floor(copies / 2);
  * Writes wait until a silent disk is given up: `osd_heartbeat_grace`, 20 s. Where the host ran the metadata server too, its successor begins after
  * `mds_beacon_grace`, 15 s, and waits `mds_reconnect_timeout`, 45 s, for the host's clients. Monitors look every 5 s.
  */
-export const takeover = { from: 20, to: 90 };
+const takeover = { from: 20, to: 90 };
 
 /**
  * Copies of an object are on different hosts, and it isn't known on which: reads and writes of some stop as soon as more than

@@ -3,7 +3,7 @@ import { require, requireDisk } from '@/lib/plan/availability/requirements/requi
 import type { Availability } from '../../module';
 
 /** Until a volume that was served by the lost host is served by another one: from the limit of Longhorn's own tests to what emulated machines took. */
-export const takeover = { from: 60, to: 150 };
+const takeover = { from: 60, to: 150 };
 
 /**
  * Copies of a volume are on different hosts, and it isn't known on which. One of them is enough to go on: who may write is decided by

@@ -5,4 +5,4 @@ import type { Plan } from '../../schema';
 export const rainbondReplicas = ({ rainbond }: Plan): number =>
   rainbond.kind === 'none' ? 0 : lineOf(rainbond.kind).replicas(rainbond);
 
-export const queueReplicas = (plan: Plan): number => (rainbondOf(plan).once?.(plan).includes('mq') ? 1 : 2);
+export const queueReplicas = (plan: Plan): number => (rainbondOf(plan).once?.(plan).mq ? 1 : 2);
