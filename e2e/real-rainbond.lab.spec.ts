@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { connect } from 'node:tls';
 import { expect, type Page, test } from '@playwright/test';
 import { longestSilenceMs } from '../bench/parts/outage';
 import { buildPlan } from '../lib/plan/testing/build-plan';
@@ -42,6 +41,7 @@ import {
   storageForRainbond,
   uninstallRainbond,
 } from './rainbond';
+import { askRegion, pushAndRun } from './rainbond-in-use';
 import { endsWell } from './run-log';
 import type { Writer } from './writer';
 
@@ -146,81 +146,18 @@ test('the last page of the run says where the console is and how to get in, and 
   expect(await answer.text()).toContain('rbd-app-ui');
 });
 
-/** Keys of region-config, as a console elsewhere is given them. */
-async function regionConfig(): Promise<{ address: URL; certificate: string; key: string }> {
-  const { data, binaryData } = JSON.parse(
-    await lab.kubectl(stays, '-n rbd-system get configmap region-config -o json'),
-  ) as { data: Record<string, string>; binaryData: Record<string, string> };
-  const file = (name: string) => Buffer.from(binaryData[name] ?? '', 'base64').toString();
-  return { address: new URL(data.apiAddress ?? ''), certificate: file('client.pem'), key: file('client.key.pem') };
-}
-
-/** The region's API as region-config has it, with that client's keys or without; '' where it breaks off. */
-async function askRegion(known = true): Promise<{ host: string; said: string }> {
-  const { address, certificate, key } = await regionConfig();
-  // Its own certificate can't be verified by any library: see the facts of region.ts.
-  const options = { host: address.hostname, port: Number(address.port), rejectUnauthorized: false };
-  const said = await new Promise<string>((resolve) => {
-    let text = '';
-    const socket = connect({ ...options, ...(known && { cert: certificate, key }) }, () =>
-      socket.write(`GET /v2/health HTTP/1.1\r\nHost: ${address.host}\r\nConnection: close\r\n\r\n`),
-    );
-    socket.setTimeout(10_000, () => socket.destroy());
-    socket.on('data', (part) => {
-      text += part;
-    });
-    socket.on('error', () => {});
-    socket.on('close', () => resolve(text));
-  });
-  return { host: address.hostname, said };
-}
-
 test('the region’s API answers at the entry to the certificate of region-config, and to nobody without', async () => {
-  expect(await askRegion()).toEqual({
+  expect(await askRegion(stays)).toEqual({
     host: applicationVip(facts),
     said: expect.stringMatching(/^HTTP\/1\.1 200/),
   });
-  expect(await askRegion(false)).toMatchObject({ said: '' });
+  expect(await askRegion(stays, false)).toMatchObject({ said: '' });
 });
-
-/** Pushes an image to the built-in registry, and sees it pulled by each node that lives. */
-async function pushAndRun(image: string, nodes: number): Promise<void> {
-  const login = await lab.kubectl(
-    stays,
-    "-n rbd-system get rainbondcluster rainbondcluster -o 'jsonpath={.spec.imageHub.username}:{.spec.imageHub.password}'",
-  );
-  await lab.ssh(
-    stays,
-    `set -e -o pipefail
-     ctr -n lab images import /srv/shared/images.tar > /dev/null
-     ctr -n lab images tag docker.io/lab/busybox:1.35 ${image} > /dev/null
-     ctr -n lab images push --local -k --user '${login}' ${image} > /dev/null`,
-  );
-  await lab.apply(
-    stays,
-    `apiVersion: apps/v1
-kind: DaemonSet
-metadata: {name: pulled, namespace: rbd-system}
-spec:
-  selector: {matchLabels: {app: pulled}}
-  template:
-    metadata: {labels: {app: pulled}}
-    spec:
-      terminationGracePeriodSeconds: 0
-      tolerations: [{operator: Exists}]
-      imagePullSecrets: [{name: rbd-hub-credentials}]
-      containers: [{name: hello, image: ${image}, imagePullPolicy: Always, command: [sleep, infinity]}]`,
-  );
-  const pulled = () =>
-    lab.kubectl(stays, "-n rbd-system get daemonset pulled -o 'jsonpath={.status.numberReady}'").catch(String);
-  await expect.poll(pulled).toBe(String(nodes));
-  await lab.kubectl(stays, '-n rbd-system delete daemonset pulled');
-}
 
 test('an image is pushed to the built-in registry, and every node runs it from there', async () => {
   // Hosts keep no layers of the images that they were given, so that one comes from outside, as from a developer's machine.
   await shareNodeImages(labImages);
-  await pushAndRun(image, 3);
+  await pushAndRun(stays, image, 3);
 });
 
 test('the console runs twice, on two hosts', async () => {
@@ -324,7 +261,7 @@ test('a host is killed with its disk while it holds both addresses and writes; t
     'rainbond-console': outage.console,
   });
   expect(outage).toEqual({ console: expect.any(Number), application: expect.any(Number) });
-  await pushAndRun(`${image}-later`, 2);
+  await pushAndRun(stays, `${image}-later`, 2);
 });
 
 test('it is removed, though it was a gateway and a member of the databases', async () => {
@@ -433,7 +370,7 @@ test('all hosts lose their power, and the platform comes back by itself with eve
   for (const { address } of facts.hosts) await expect.poll(() => lab.apiReady({ ...facts, vip: address })).toBe(true);
   await expect(async () => {
     expect(await (await fetch(`http://${applicationVip(facts)}:7070`)).text()).toContain('rbd-app-ui');
-    expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
+    expect((await askRegion(stays)).said).toMatch(/^HTTP\/1\.1 200/);
   }).toPass({ timeout: 15 * 60_000, intervals: [3_000] });
 });
 
@@ -448,7 +385,7 @@ test('another address of the entry reaches all that runs, with the next install'
   await install(page);
   await rainbondRuns(page, 8);
   expect(await (await fetch(`http://${address}:7070`)).text()).toContain('rbd-app-ui');
-  expect(await askRegion()).toEqual({ host: address, said: expect.stringMatching(/^HTTP\/1\.1 200/) });
+  expect(await askRegion(stays)).toEqual({ host: address, said: expect.stringMatching(/^HTTP\/1\.1 200/) });
   facts = { ...facts, applicationVip: address };
 });
 
@@ -468,7 +405,7 @@ test('the real operator gets its next release, and replaces every component', as
     await endsWell(page, page.getByText('The cluster runs Rainbond 6.9.8'));
   });
   await expect.poll(() => releases(stays)).toEqual(new Set(['v6.9.8-release']));
-  expect((await askRegion()).said).toMatch(/^HTTP\/1\.1 200/);
+  expect((await askRegion(stays)).said).toMatch(/^HTTP\/1\.1 200/);
 });
 
 test('a host that runs leaves the databases’ group in order, and the cluster', async () => {
