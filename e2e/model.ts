@@ -5,6 +5,7 @@ import { type FailureMode, failureOf } from '../lib/plan/availability/failure';
 import { modelOf } from '../lib/plan/availability/model';
 import { atLeast, type CapabilityId } from '../lib/plan/availability/requirement';
 import { planFromYaml } from '../lib/plan/plan-yaml';
+import { rainbondSchema } from '../lib/plan/schema';
 import { planAddress } from './journey';
 
 /**
@@ -22,7 +23,10 @@ export async function expectAsModelled(
   const answer = await page.request.get(`${planAddress(page).replace('/plans/', '/api/plans/')}/export?format=yaml`);
   const { plan } = planFromYaml(await answer.text());
   if (!plan) throw new Error('the exported plan cannot be read');
-  const model = modelOf(plan, {});
+  // The model knows a database as Rainbond's, and some tests save the time of installing that.
+  const rainbond =
+    'database' in measured && plan.rainbond.kind === 'none' ? rainbondSchema.parse({ kind: '6.x' }) : plan.rainbond;
+  const model = modelOf({ ...plan, rainbond }, {});
   const lost = model.hosts.flatMap(({ id, name }) => (name === host ? [id] : []));
   expect(lost).toHaveLength(1);
   const verdicts = assess(model, failureOf(model, lost, mode));
