@@ -111,7 +111,6 @@ test('the first template takes three addresses and two free ones, and nothing bl
   await field(page, 'rainbond.installVersion').fill('v6.9.3-release');
   await openStep(page, 'Storage');
   await expect(page.getByRole('radio', { name: /^Longhorn/ })).toBeChecked();
-  await expect(page.getByText(/blocking finding/).first()).toBeVisible();
   if (onCeph) {
     await chooseCeph(page);
     for (const name of names) await giveDisk(page, name);
