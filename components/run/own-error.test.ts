@@ -18,3 +18,17 @@ it('is not the hint that a program gives after its error', () => {
   expect(ownError("curl: no URL specified\nTry 'curl --help' for more information")).toBe('curl: no URL specified');
   expect(ownError("Try 'curl --help' for more information")).toBe("Try 'curl --help' for more information");
 });
+
+it.each([
+  [
+    'ctr: cannot access socket /run/containerd/containerd.sock',
+    'zstd: error 70 : Write error : cannot write block : Broken pipe ',
+  ],
+  [
+    'ctr: failed to ingest "blobs/a": no space left on device',
+    'tar: -: Cannot write: Broken pipe\ntar: Error is not recoverable: exiting now',
+  ],
+  ['tar: bin/ctr: Cannot write: No space left on device', 'tar: Exiting with failure status due to previous errors'],
+])('the cause comes before what follows from it: %s', (cause, after) => {
+  expect(ownError(`registry.example/a:1\n${cause}\n${after}\n`)).toBe(cause);
+});
