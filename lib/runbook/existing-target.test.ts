@@ -39,7 +39,7 @@ test('steps run on helm’s host, let in by the sealed kubeconfig; facts of no o
 
 test('the runbook touches nothing of the cluster but Rainbond, and no host but helm’s', () => {
   const runbook = compile(plan(), facts, goldenBundle());
-  expect(runbook.phases.map(({ id }) => id)).toEqual(['rainbond', 'proof']);
+  expect(runbook.phases.map(({ id }) => id)).toEqual(['prepare', 'rainbond', 'proof']);
   expect(new Set(runbook.steps.map(({ host }) => host))).toEqual(new Set(['node-2']));
   expect(runbook.secrets).toContainEqual({
     id: 'kubeconfig',

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import type { BundleIndex } from '@/lib/plan/bundle-index';
 import { imagesOf } from './bundle-images';
@@ -14,7 +15,7 @@ test('a layer that images share is copied once, and all images are imported at o
     expect(artifact).toBe(`images/blobs/sha256/${sha256}`);
     expect(path).toBe(`/var/lib/slipway/artifacts/${sha256}`);
   }
-  expect(act.match(/images import/g)).toHaveLength(1);
+  expect(act.match(/\| ctr_import/g)).toHaveLength(1);
   expect(JSON.parse(files?.[0]?.content ?? '').manifests).toHaveLength(2);
 });
 
@@ -26,11 +27,30 @@ test('a bundle may have archives beside a layout', () => {
     images: [...single.images, { path: archive.path, tags: ['c:1'] }],
   });
   expect(uploads[0]).toMatchObject({ artifact: archive.path });
-  expect(act.match(/images import/g)).toHaveLength(2);
+  expect(act.match(/\| ctr_import/g)).toHaveLength(2);
   expect(verify).toContain('r.example/a:1 r.example/b:1 docker.io/library/c:1');
 });
 
 test('another image under the same name is imported again', () => {
   const other = layoutBundle(['r.example/a:1', 'arm64', 'base', 'a'], ['r.example/b:1', 'amd64', 'base', 'b']);
   expect(importOf(other).observe).not.toBe(importOf(single).observe);
+});
+
+/** Imports an archive with programs that stand in. As in a unit of systemd, a closed pipe is an error and no signal. */
+function imported(zstd: string, ctr: string) {
+  const archive = { path: 'images/c.tar.zst', sizeBytes: 1, sha256: 'cc' };
+  const { act } = importOf({ ...single, files: [archive], images: [{ path: archive.path, tags: ['c:1'] }] });
+  const script = `set -Eeuo pipefail\ntrap '' PIPE\nzstd() { ${zstd}; }\nctr() { ${ctr}; }\n${act.replace(/^mkdir .*/ms, '')}`;
+  return spawnSync('bash', ['-c', script], { encoding: 'utf8' });
+}
+const moreThanAPipeHolds = 'head -c 1000000 /dev/zero';
+
+test('zeros after an archive’s end, which ctr leaves unread, are no error', () => {
+  expect(imported(moreThanAPipeHolds, 'head -c 1024')).toMatchObject({ status: 0, stderr: '' });
+});
+
+test('when ctr fails its reason is the first error, not the pipe that it closed before', () => {
+  const { status, stderr } = imported(moreThanAPipeHolds, '(exec <&-; sleep 0.2; echo "ctr: no space" >&2; exit 1)');
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/^ctr: no space\n/);
 });

@@ -8,6 +8,8 @@ import { file, type StepDraft, stampPath } from './step';
 /** What copies images of one form to a host, and the commands that import them. */
 type Import = { uploads: Upload[]; files: StepFile[]; act: string[] };
 
+const command = 'ctr_import';
+
 /**
  * What imports images into a host's containerd. `--local` with `--discard-unpacked-layers` takes about half the time of the default
  * (three hosts on two cores: 13 to 19 s instead of 32) and keeps no second copy of the layers.
@@ -20,10 +22,11 @@ export function imageImport(
   images: BundleImage[],
   { zstd, ctr }: { zstd: boolean; ctr: string },
 ): Pick<StepDraft, 'files' | 'observe' | 'act' | 'verify' | 'estimateSeconds'> & Required<Pick<StepDraft, 'uploads'>> {
-  const command = `${ctr} images import --local --discard-unpacked-layers - >/dev/null`;
+  // ctr stops reading at an archive's end mark. Without `cat`, what writes the zeros after it may meet a closed pipe and fail.
+  const reader = `${command}() { ${ctr} images import --local --discard-unpacked-layers - >/dev/null && cat >/dev/null; }`;
   const imports = [
-    ...images.filter(({ layout }) => !layout).map((archive) => archiveImport(archive, zstd, command)),
-    ...layoutImport(action, images, command),
+    ...images.filter(({ layout }) => !layout).map((archive) => archiveImport(archive, zstd)),
+    ...layoutImport(action, images),
   ];
   const uploads = imports.flatMap((each) => each.uploads);
   const tags = images.flatMap((image) => image.tags);
@@ -41,7 +44,8 @@ export function imageImport(
     observe: `[ "$(cat ${stampPath(action)} 2>/dev/null)" = ${quote(source)} ] || exit 1
 ${present}
 present >/dev/null || exit 1`,
-    act: `${imports.flatMap((each) => each.act).join('\n')}
+    act: `${reader}
+${imports.flatMap((each) => each.act).join('\n')}
 mkdir -p /var/lib/slipway/stamps
 echo ${quote(source)} > ${stampPath(action)}`,
     verify: `${present}
@@ -50,7 +54,7 @@ present`,
   };
 }
 
-function archiveImport(archive: BundleImage, zstd: boolean, command: string): Import {
+function archiveImport(archive: BundleImage, zstd: boolean): Import {
   const { upload, open } = supply(archive, zstd);
   return { uploads: [upload], files: [], act: [`echo ${quote(archive.tags.join(' '))}`, `${open} | ${command}`] };
 }
@@ -59,7 +63,7 @@ function archiveImport(archive: BundleImage, zstd: boolean, command: string): Im
  * The host gets an OCI image layout of just these images: containerd refuses one whose index names a manifest that isn't there. Its parts are
  * links to what was copied, so that a layer is there once, whatever images and steps need it.
  */
-function layoutImport(action: string, images: BundleImage[], command: string): Import[] {
+function layoutImport(action: string, images: BundleImage[]): Import[] {
   const single = images.flatMap(({ layout, ...image }) => (layout ? [{ ...image, ...layout }] : []));
   if (single.length === 0) return [];
   const parts = [...new Map(single.flatMap(({ parts }) => parts).map((part) => [part.sha256, part])).values()];

@@ -77,7 +77,7 @@ export function compileRainbondUpgrade(plan: Plan, facts: FactsByHost, bundle: B
   });
   const steps = [...before, ...installs];
   const { version, installVersion } = rainbond;
-  const phases = [name, 'images', 'back-up-mysql', ...rainbondPhases];
+  const phases = [name, 'images', 'back-up-mysql', 'prepare', ...rainbondPhases];
   const own = {
     ...{ kind: name, steps, rainbond: { version, installVersion } },
     secrets: [...whole.secrets, ...made.secrets],

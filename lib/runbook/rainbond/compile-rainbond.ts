@@ -1,7 +1,8 @@
-import { withoutMilestones } from '../milestones';
+import { outOfInstall, withoutMilestones } from '../milestones';
 import { type Runbook, runbookSchema } from '../runbook';
 import type { Services } from '../services';
 import { kubeconfigSecret } from './cluster-step';
+import { registryFolder } from './existing-registry-trust';
 import { rainbondNamespaces, rainbondPhases, rainbondSecrets, rainbondSteps } from './steps';
 import type { RainbondTarget } from './target';
 
@@ -18,14 +19,26 @@ export function compileRainbond(
 ): Runbook {
   const { plan } = target;
   const { runner, apiThroughSsh } = plan.kubernetes;
+  // A cluster that Slipway made has it from the start.
+  const first =
+    target.runner.kubeconfig === 'admin.conf' ? [] : target.nodes.flatMap((node) => registryFolder(target, node) ?? []);
+  const others = withoutMilestones([...before.steps, ...rainbondSteps(target)]);
   return runbookSchema.parse({
     formatVersion: 1,
     kind: 'install',
     plan: plan.name,
     hosts: plan.hosts.map(({ name, address, roles }) => ({ name, address, roles })),
-    phases: [...new Set(before.steps.map(({ phase }) => phase)), ...rainbondPhases].map((id) => ({ id })),
+    phases: [...new Set([...first, ...before.steps].map(({ phase }) => phase)), ...rainbondPhases].map((id) => ({
+      id,
+    })),
     secrets: [...before.secrets, ...rainbondSecrets(target)],
-    steps: withoutMilestones([...before.steps, ...rainbondSteps(target)]),
+    steps: [
+      ...first,
+      ...outOfInstall(
+        others,
+        first.map(({ id }) => id),
+      ),
+    ],
     watch: {
       kubeconfigOutput: '',
       namespaces: ['kube-system', ...before.namespaces, ...rainbondNamespaces],

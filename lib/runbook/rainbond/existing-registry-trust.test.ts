@@ -3,16 +3,21 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readRegistries } from './existing-registry-trust';
+import { goldenRunbook } from '../testing';
+import { registryFolderScripts } from './existing-registry-trust';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'slipway-registries-'));
+const file = path.join(folder, 'config.toml');
 afterAll(() => rmSync(folder, { recursive: true }));
 
+const programs = 'systemctl() { echo "$@"; }\ncontainerd() { ! grep -q broken "$2"; }';
+const run = (script: string) =>
+  spawnSync('bash', ['-c', `set -Eeuo pipefail\n${programs}\n${script}`], { encoding: 'utf8' });
+
 function readWith(configuration: string): { status: number | null; after: string; out: string } {
-  const file = path.join(folder, 'config.toml');
   writeFileSync(file, configuration);
-  const script = `set -Eeuo pipefail\nsystemctl() { echo "$@"; }\ncontainerd() { ! grep -q broken "$2"; }\n${readRegistries(file)}\nread_registries`;
-  const { status, stdout, stderr } = spawnSync('bash', ['-c', script], { encoding: 'utf8' });
+  const { observe, act, verify } = registryFolderScripts(file);
+  const { status, stdout, stderr } = run(observe).status === 0 ? run(observe) : run(`${act}\n${verify}`);
   return { status, after: readFileSync(file, 'utf8'), out: stdout + stderr };
 }
 const section = '[plugins."io.containerd.grpc.v1.cri".registry]\n';
@@ -26,6 +31,7 @@ test.each([['""'], ["''"]])(
   },
 );
 
+const told = 'set config_path = "/etc/containerd/certs.d"';
 const line = 'config_path = "/etc/containerd/certs.d"\n';
 test.each([
   ['version = 2\n', `version = 2\n${section}${line}`],
@@ -35,19 +41,27 @@ test.each([
   expect(readWith(before)).toMatchObject({ status: 0, after });
 });
 
-test.each(['', `${section}config_path = "/srv/registries"\n`, 'version = 3\nbroken\n'])(
-  'one without a version, with another folder, or that containerd would refuse stays: %j',
-  (before) => expect(readWith(before)).toMatchObject({ status: 1, after: before }),
-);
+test('one that containerd would refuse stays, and its owner is told', () => {
+  const before = 'version = 3\nbroken\n';
+  expect(readWith(before)).toEqual({ status: 1, after: before, out: expect.stringContaining(told) });
+});
 
 test('one that knows the folder is left as it is', () => {
   const configuration = `${section}  config_path = '/etc/containerd/certs.d:/etc/docker/certs.d'\n`;
   expect(readWith(configuration)).toEqual({ status: 0, after: configuration, out: '' });
 });
 
-test('mirrors in the configuration exclude a folder: their owner is told what to do', () => {
-  const configuration = `${section}  config_path = ""\n[plugins."io.containerd.grpc.v1.cri".registry.mirrors."docker.io"]\n`;
-  const { status, after, out } = readWith(configuration);
-  expect({ status, after }).toEqual({ status: 1, after: configuration });
-  expect(out).toContain('set config_path = "/etc/containerd/certs.d"');
-});
+test.each([
+  '',
+  `${section}config_path = "/srv/registries"\n`,
+  `${section}  config_path = ""\n[plugins."io.containerd.grpc.v1.cri".registry.mirrors."docker.io"]\n`,
+])(
+  'one without a version, with another folder or with mirrors stays; the install goes on, and its owner is told: %j',
+  (before) => {
+    expect(readWith(before)).toEqual({ status: 0, after: before, out: '' });
+    const trust = goldenRunbook('rainbond-online').steps.find(({ action }) => action === 'registry-trust');
+    const { status, stderr } = run(trust?.act.replace('/etc/containerd/config.toml', file) ?? '');
+    expect(status).toBe(1);
+    expect(stderr).toContain(told);
+  },
+);

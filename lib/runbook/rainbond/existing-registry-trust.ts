@@ -8,24 +8,62 @@ import type { RainbondNode, RainbondTarget } from './target';
 const configuration = '/etc/containerd/config.toml';
 const usual = '/etc/containerd/certs.d';
 
-export const readRegistries = (file: string) => scriptFile('lib/runbook/rainbond/read-registries.sh', { file });
+const readRegistries = (file: string) => scriptFile('lib/runbook/rainbond/read-registries.sh', { file });
 
-/** The same as `registryTrust` on a node that Slipway didn't make. Null where no step runs, or hosts trust the registry already. */
-export function existingRegistryTrust(target: RainbondTarget, { name, images }: RainbondNode): Step | null {
-  const { plan } = target;
+/** The folder of a node's registries and what goes there. Null where no step runs, or hosts trust the registry already. */
+function trustOf({ plan }: RainbondTarget, { images }: RainbondNode) {
   const folder = distributionOf(plan).containerd(plan.kubernetes.version).registries;
   const trust = trustFiles(plan, folder);
-  if (!trust || !images) return null;
-  const { address, files } = trust;
+  return trust && images && { ...trust, folder, after: images.after };
+}
+
+/** Gives containerd's configuration the folder. One that is its owner's to change passes here, and `registry-trust` tells them. */
+export function registryFolderScripts(file: string): Pick<Step, 'observe' | 'act' | 'verify'> {
+  const read = readRegistries(file);
+  return {
+    observe: `${read}
+reads_registries || ! with_folder > /dev/null || exit 1`,
+    act: `${read}
+with_folder > "$file.new"
+containerd --config "$file.new" config dump > /dev/null 2>&1 || { rm "$file.new"; left_to_owner; }
+cp -p "$file" "$file.before-slipway"
+cat "$file.new" > "$file"
+rm "$file.new"
+echo "containerd restarts to look for registries in $usual; containers go on"
+systemctl restart containerd`,
+    verify: `${read}
+reads_registries || left_to_owner`,
+  };
+}
+
+/** It restarts containerd, which breaks imports of images and pods that are starting: every other step has to wait for it. */
+export function registryFolder(target: RainbondTarget, node: RainbondNode): Step | null {
+  if (trustOf(target, node)?.folder !== usual) return null;
+  return step({
+    action: 'registry-folder',
+    host: node.name,
+    phase: 'prepare',
+    needs: [],
+    ...registryFolderScripts(configuration),
+    deadlineSeconds: { act: 120 },
+    estimateSeconds: 1,
+  });
+}
+
+/** The same as `registryTrust` on a node that Slipway didn't make. */
+export function existingRegistryTrust(target: RainbondTarget, node: RainbondNode): Step | null {
+  const trust = trustOf(target, node);
+  if (!trust) return null;
+  const { address, files, folder, after } = trust;
   const read = folder === usual ? readRegistries(configuration) : '';
   return step({
     action: 'registry-trust',
-    host: name,
+    host: node.name,
     phase: 'rainbond',
-    needs: images.after,
+    needs: after,
     files,
     observe: `${filesInPlace(files)}${read && `\n${read}\nreads_registries || exit 1`}`,
-    act: `${read && `${read}\nread_registries\n`}echo 'containerd knows how to speak to ${address}'`,
+    act: `${read && `${read}\nreads_registries || left_to_owner\n`}echo 'containerd knows how to speak to ${address}'`,
     verify: `${filesInPlace(files)}${read && `\n${read}\nreads_registries || exit 1`}`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,

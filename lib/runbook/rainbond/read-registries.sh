@@ -1,6 +1,6 @@
 #!/bin/bash
-# `read_registries` lets containerd look into the usual folder, where its configuration names none. Mirrors in that configuration exclude a
-# folder: containerd would not start its CRI plugin with both, so that they are left to their owner.
+# Whether containerd looks into the usual folder of registries, and a configuration with which it would. Mirrors in the configuration exclude
+# a folder: containerd would not start its CRI plugin with both, so that they are left to their owner.
 : "${file?the configuration of containerd}"
 usual=/etc/containerd/certs.d
 
@@ -23,16 +23,7 @@ with_folder() { # prints the configuration with the folder; fails for one that i
     printf '%s\n[plugins."io.containerd.%s".registry]\n%s\n' "$(cat "$file")" $plugin "$line"
   fi
 }
-read_registries() {
-  reads_registries && return 0
-  if ! with_folder > "$file.new" || ! containerd --config "$file.new" config dump > /dev/null 2>&1; then
-    rm -f "$file.new"
-    echo "containerd looks for registries in no folder: set config_path = \"$usual\" below its plugin's registry in $file, move mirrors of that file there, and restart containerd" >&2
-    return 1
-  fi
-  cp -p "$file" "$file.before-slipway"
-  cat "$file.new" > "$file"
-  rm "$file.new"
-  echo "containerd restarts to look for registries in $usual; containers go on"
-  systemctl restart containerd
+left_to_owner() {
+  echo "containerd looks for registries in no folder: set config_path = \"$usual\" below its plugin's registry in $file, move mirrors of that file there, and restart containerd" >&2
+  return 1
 }

@@ -1,0 +1,45 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { inOrder } from './export-shell';
+import type { Step } from './runbook';
+import { goldenRunbook } from './testing';
+
+const cases = readdirSync(join(import.meta.dirname, 'golden'), { withFileTypes: true }).flatMap((entry) =>
+  entry.isDirectory() ? [entry.name] : [],
+);
+
+/** Pairs of a step that restarts containerd and one that may run meanwhile: a host runs several steps at once. */
+function besideRestart(steps: Step[]): [Step, Step][] {
+  const earlier = new Map<string, Set<string>>();
+  for (const { id, needs } of inOrder(steps))
+    earlier.set(id, new Set(needs.flatMap((need) => [need, ...(earlier.get(need) ?? [])])));
+  const follows = (later: Step, first: Step) =>
+    earlier.get(later.id)?.has(first.id) || first.precedes?.includes(later.id);
+  return steps
+    .filter(({ act }) => act.includes('systemctl restart containerd'))
+    .flatMap((restart) =>
+      steps
+        .filter((other) => other !== restart && !follows(other, restart) && !follows(restart, other))
+        .map((other): [Step, Step] => [restart, other]),
+    );
+}
+
+const calls = ({ observe, act, verify }: Step, program: RegExp) => program.test([observe, act, verify].join('\n'));
+const named = (pairs: [Step, Step][]) => pairs.map(([restart, other]) => `${other.id} beside ${restart.id}`);
+
+test.each(cases)('%s: no step speaks to a containerd that another one restarts', (name) => {
+  const pairs = besideRestart(goldenRunbook(name).steps);
+  const speaks = ([restart, other]: [Step, Step]) => other.host === restart.host && calls(other, /\b(ctr|crictl) /);
+  expect(named(pairs.filter(speaks))).toEqual([]);
+});
+
+// Their pods may be on any node, and a restart ends what `kubectl exec` runs there.
+test.each(['existing-vip', 'rainbond-online'])(
+  '%s: nothing runs beside the restarts of a cluster that exists',
+  (name) => {
+    const { steps } = goldenRunbook(name);
+    expect(steps.some(({ act }) => act.includes('systemctl restart containerd'))).toBe(true);
+    expect(named(besideRestart(steps).filter(([restart, other]) => other.action !== restart.action))).toEqual([]);
+  },
+);
