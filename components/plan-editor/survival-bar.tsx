@@ -137,5 +137,5 @@ function wordsOf(t: Translate, model: AvailabilityModel, { kind, tolerance, also
   if (kind === 'quorum') return { title, text: t('bar.quorum.text', { spare: tolerates }) };
   if (also.length === 0) return { title, text: rests };
   if (kind === 'survives') return { title, text: t('bar.survives.also', { capabilities }) };
-  return { title, text: t('bar.with', { capabilities, count: also.length }) };
+  return { title, text: t('bar.with', { capabilities }) };
 }
