@@ -79,6 +79,8 @@ type Common<C> = {
   };
   /** Images of its own that nodes need, by their full names. */
   images?(chosen: C, plan: Plan): string[];
+  /** The plan may name other images in their place: a rule of its own says where those are missing. */
+  imagesMayDiffer?: true;
   /** Files of its own that steps take from the bundle: where each lies there, and where its makers publish it. */
   files?(chosen: C, plan: Plan): { path: string; url: string; sha256?: string }[];
   /** Ports that it takes on each node. */
@@ -166,6 +168,8 @@ export type RainbondTraits<C = Rainbond> = {
   claims?(plan: Plan): RainbondClaim[];
   /** Containers that have to run before it is Ready; absent: that isn't known. @param hasClass the plan has a StorageClass */
   containers?(plan: Plan, chosen: C, hasClass: boolean): number;
+  /** Those of them that also run on a control plane that takes no other pods. */
+  tolerantContainers?(plan: Plan): number;
   /** Its install ends with a pull from the built-in registry on every node. */
   provesRegistry?: true;
   /** Its operator gives the built-in registry a login that everybody knows, unless it is told another. */

@@ -1,5 +1,5 @@
-import { chosenTraits, lineOf } from '@/lib/modules/of-plan';
-import { hostsWithRole, type Plan } from './schema';
+import { chosenTraits, rainbondOf } from '@/lib/modules/of-plan';
+import { hostsWithRole, type Plan, type PlanHost, type Role } from './schema';
 import { storageClassOf } from './storage-class';
 
 /** What pods ask for, in thousandths of a CPU and MiB. */
@@ -23,11 +23,14 @@ const container: Requests = { cpu: 100, memory: 256 };
 /** The chart's Deployment. */
 const operator: Requests = { cpu: 100, memory: 64 };
 
+function containersOf(plan: Plan): number {
+  const { rainbond } = plan;
+  return rainbond.kind === 'none' ? 0 : (rainbondOf(plan).containers?.(plan, rainbond, !!storageClassOf(plan)) ?? 0);
+}
+
 /** The least that the plan's pods ask for together: where hosts have less, some of them stay Pending for ever. */
 export function podRequests(plan: Plan): Requests {
-  const { rainbond } = plan;
-  const containers =
-    rainbond.kind !== 'none' && lineOf(rainbond.kind).containers?.(plan, rainbond, !!storageClassOf(plan));
+  const containers = containersOf(plan);
   return sum([
     times(hostsWithRole(plan, 'control-plane').length, controlPlane),
     times(hostsWithRole(plan, 'etcd').length, etcd),
@@ -35,6 +38,18 @@ export function podRequests(plan: Plan): Requests {
     times(plan.hosts.length, network),
     ...(containers ? [operator, times(containers, container)] : []),
     ...chosenTraits(plan).flatMap(({ traits }) => traits.requests?.(plan) ?? []),
+  ]);
+}
+
+/** The part of it that only these hosts can take, when all others are control planes with their taint. */
+export function workerRequests(plan: Plan, workers: PlanHost[]): Requests {
+  const containers = containersOf(plan) - (rainbondOf(plan).tolerantContainers?.(plan) ?? 0);
+  const having = (role: Role) => workers.filter(({ roles }) => roles.includes(role)).length;
+  return sum([
+    times(having('control-plane'), controlPlane),
+    times(having('etcd'), etcd),
+    times(workers.length, network),
+    ...(containers > 0 ? [operator, times(containers, container)] : []),
   ]);
 }
 

@@ -13,7 +13,7 @@ import {
   renameHost,
 } from '@/lib/plan/rules/hosts';
 import { testRule } from '@/lib/plan/rules/testing';
-import { sampleFactsOf, withRainbond } from '@/lib/plan/samples';
+import { sampleFacts, sampleFactsOf, withRainbond } from '@/lib/plan/samples';
 import { type Plan, type PlanHost, rainbondSchema } from '@/lib/plan/schema';
 
 describe('rename-host', () => {
@@ -113,26 +113,50 @@ describe('plan.hosts.requests', () => {
         if (each.rainbond.kind === '6.x') Object.assign(each.rainbond, { replicas: 1, consoleReplicas: 1, values });
       });
 
+  /** Two large control planes without the role worker, and one worker. */
+  const withWorker = (cpus: number) => ({
+    plan: (plan: Plan) => {
+      alone()(plan);
+      Object.assign(plan.rainbond, { consoleReplicas: 2 });
+      for (const [index, host] of plan.hosts.entries())
+        host.roles = index === 2 ? ['worker'] : ['control-plane', 'etcd', 'gateway', 'build'];
+    },
+    facts: (plan: Plan) => ({ ...small(16, 32)(plan), 'node-3': small(cpus, 8)(plan)['node-3'] ?? sampleFacts('') }),
+  });
+
   testRule(planHostsRequests, {
     accepted: [
+      { title: 'a worker with two CPUs: gateways, builders and rbd-db run on the control planes', ...withWorker(2) },
       { title: 'one host with four CPUs and 8 GiB', template: 'one-host', plan: alone(), facts: small(4, 8) },
       { title: 'two CPUs without Rainbond', template: 'one-host', facts: small(2, 2) },
       { title: 'unknown hosts', template: 'one-host', plan: alone() },
     ],
     rejected: [
       {
+        title:
+          'a worker with one CPU for nine containers, the operator and flannel, whatever the control planes have to spare',
+        ...withWorker(1),
+        findings: [
+          { severity: 'block', values: { problem: 'cpu', among: 'workers', found: '1.00', needed: '1.10', hosts: 1 } },
+        ],
+      },
+      {
         title: 'one host with two CPUs: Kubernetes asks for 0.95, Rainbond for 1.3',
         template: 'one-host',
         plan: alone(),
         facts: small(2, 8),
-        findings: [{ severity: 'block', values: { problem: 'cpu', found: '2.00', needed: '2.25', hosts: 1 } }],
+        findings: [
+          { severity: 'block', values: { problem: 'cpu', among: 'hosts', found: '2.00', needed: '2.25', hosts: 1 } },
+        ],
       },
       {
         title: 'one host with 3 GiB',
         template: 'one-host',
         plan: alone(),
         facts: small(4, 3),
-        findings: [{ severity: 'block', values: { problem: 'memory', found: '2.90', needed: '3.35', hosts: 1 } }],
+        findings: [
+          { severity: 'block', values: { problem: 'memory', among: 'hosts', found: '2.90', needed: '3.35', hosts: 1 } },
+        ],
       },
       {
         title: 'two CPUs where the chart’s values set resources: the sum is unknown',
@@ -140,7 +164,11 @@ describe('plan.hosts.requests', () => {
         plan: alone('Component:\n  rbd_api:\n    resources: {}\n'),
         facts: small(2, 8),
         findings: [
-          { severity: 'block', risk: true, values: { problem: 'cpu', found: '2.00', needed: '2.25', hosts: 1 } },
+          {
+            severity: 'block',
+            risk: true,
+            values: { problem: 'cpu', among: 'hosts', found: '2.00', needed: '2.25', hosts: 1 },
+          },
         ],
       },
     ],

@@ -8,10 +8,10 @@ import { giveRole } from '@/lib/plan/fixes/roles';
 import { isDnsName, labelProblem } from '@/lib/plan/host-name';
 import { labelOf } from '@/lib/plan/node-networks';
 import { freeName } from '@/lib/plan/parse-host-lines';
-import { freeForPods, podRequests } from '@/lib/plan/pod-requests';
+import { freeForPods, podRequests, type Requests, workerRequests } from '@/lib/plan/pod-requests';
 import { type Found, rule } from '@/lib/plan/rule';
 import { makeControlPlanes, stackEtcd } from '@/lib/plan/rules/etcd';
-import { hostsWithRole, type Plan, type Role } from '@/lib/plan/schema';
+import { hostsWithRole, type Plan, type PlanHost, type Role } from '@/lib/plan/schema';
 
 const values = z.strictObject({ number: z.number().int().min(1), from: z.string(), to: z.string() });
 
@@ -68,21 +68,21 @@ export const planHostsRequests = rule('plan.hosts.requests', 'hosts', ({ plan, f
     known.length < nodes.length
   )
     return [];
-  const needed = podRequests(plan);
-  const free = known.map(({ cpus, memoryBytes }) =>
-    freeForPods(plan, { cpu: cpus * 1000, memory: memoryBytes / 2 ** 20 }),
-  );
-  const cpu = free.reduce((sum, each) => sum + each.cpu, 0);
-  const memory = free.reduce((sum, each) => sum + each.memory, 0);
-  const say = (problem: string, found: number, least: number): Found => ({
-    severity: 'block',
-    ...(/\bresources\b/.test(rainbond.values) ? { risk: true } : {}),
-    values: { problem, found: found.toFixed(2), needed: least.toFixed(2), hosts: nodes.length },
-  });
-  return [
-    ...(cpu < needed.cpu ? [say('cpu', cpu / 1000, needed.cpu / 1000)] : []),
-    ...(memory < needed.memory ? [say('memory', memory / 1024, needed.memory / 1024)] : []),
-  ];
+  const shortOf = (among: 'hosts' | 'workers', hosts: PlanHost[], needed: Requests): Found[] =>
+    (['cpu', 'memory'] as const).flatMap((problem): Found[] => {
+      const found = hosts
+        .flatMap(({ name }) => facts[name] ?? [])
+        .map(({ cpus, memoryBytes }) => freeForPods(plan, { cpu: cpus * 1000, memory: memoryBytes / 2 ** 20 }))
+        .reduce((sum, free) => sum + free[problem], 0);
+      if (found >= needed[problem]) return [];
+      const shown = (amount: number) => (amount / (problem === 'cpu' ? 1000 : 1024)).toFixed(2);
+      const values = { problem, among, found: shown(found), needed: shown(needed[problem]), hosts: hosts.length };
+      return [{ severity: 'block', ...(/\bresources\b/.test(rainbond.values) ? { risk: true } : {}), values }];
+    });
+  const ofAll = shortOf('hosts', nodes, podRequests(plan));
+  const workers = nodes.filter(({ roles }) => roles.includes('worker') || !roles.includes('control-plane'));
+  // A plan without workers is plan.roles.nonempty's.
+  return ofAll.length > 0 || workers.length === 0 ? ofAll : shortOf('workers', workers, workerRequests(plan, workers));
 });
 
 /** Workers are the first choice for what handles load; etcd goes where the control planes are. */

@@ -1,5 +1,5 @@
 import { installVersionOf } from '@/lib/plan/rainbond-images';
-import { hostsWithRole, type Rainbond } from '@/lib/plan/schema';
+import { hostsWithRole, type Plan, type Rainbond } from '@/lib/plan/schema';
 import type { RainbondTraits } from '../../module';
 import { withChart } from '../common';
 
@@ -29,6 +29,12 @@ const claim = (component: string, gib: number, name: string) => ({
   gib,
   variable: `${name}_DATA_STORAGE_REQUEST`,
 });
+
+/** The operator's `apigateway.go`, `chaos.go` and `db.go` tolerate every taint. A gateway's pod is APISIX and its controller. */
+const tolerantContainers = (plan: Plan): number =>
+  hostsWithRole(plan, 'gateway').length * 2 +
+  hostsWithRole(plan, 'build').length +
+  (plan.database.kind === 'built-in' ? 1 : 0);
 
 const traits: RainbondTraits<Extract<Rainbond, { kind: '6.x' }>> = {
   chart: { name: 'rainbond', repository: 'https://chart.rainbond.com' },
@@ -80,13 +86,12 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '6.x' }>> = {
     ...(database.kind === 'built-in' ? [claim('rbd-db', 5, 'DB')] : []),
   ],
   containers: (plan, { replicas, console, consoleReplicas }, hasClass) => {
-    const once = ['rbd-mq', 'rbd-monitor', 'minio'].length + (plan.database.kind === 'built-in' ? 1 : 0);
+    const once = ['rbd-mq', 'rbd-monitor', 'minio'].length;
     const local = hasClass ? 0 : 1;
     const replicated = ['rbd-api', 'rbd-worker'].length + (plan.registry.kind === 'built-in' ? 1 : 0);
-    // A gateway's pod is APISIX and its controller.
-    const placed = hostsWithRole(plan, 'gateway').length * 2 + hostsWithRole(plan, 'build').length;
-    return once + local + replicated * replicas + placed + (console ? consoleReplicas : 0);
+    return once + local + replicated * replicas + tolerantContainers(plan) + (console ? consoleReplicas : 0);
   },
+  tolerantContainers,
   provesRegistry: true,
   knownRegistryLogin: true,
   // The operator's `controllers/handler/apigateway.go`.
