@@ -64,6 +64,7 @@ export default command;
 /** The list names each missing part itself, with its version; these would say it again. */
 function isAboutBundle({ id, section, values }: Finding): boolean {
   if (id === 'plan.rainbond.images' || (id === 'plan.bundle.file' && values.problem === 'part')) return false;
+  if (id === 'plan.bundle.images' && values.problem === 'absent') return false;
   const ofVersion = id === 'plan.kubernetes.version' || id === 'plan.versions.components';
   return section === 'artifacts' || (ofVersion && values.problem === 'bundle');
 }

@@ -4,6 +4,7 @@ export const bundleAddress = (planId: string): string => `/plans/${planId}/bundl
 const cured = [
   'plan.bundle.missing',
   'plan.bundle.file',
+  'plan.bundle.images',
   'plan.bundle.arch',
   'plan.bundle.checksum',
   'plan.bundle.containerd',

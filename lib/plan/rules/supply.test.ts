@@ -1,10 +1,12 @@
 import { describe } from 'vitest';
+import { images as longhornImages } from '@/lib/modules/storage/longhorn/release';
 import type { KnownCredential } from '@/lib/plan/credential-problem';
 import {
   planBundleArch,
   planBundleChecksum,
   planBundleContainerd,
   planBundleFile,
+  planBundleImages,
   planBundleMissing,
   planSourcesDirect,
   planSourcesLogin,
@@ -12,7 +14,7 @@ import {
 } from '@/lib/plan/rules/supply';
 import { testRule } from '@/lib/plan/rules/testing';
 import { sampleBundle, sampleFactsOf, withRainbond } from '@/lib/plan/samples';
-import { type Plan, storageSchema } from '@/lib/plan/schema';
+import { databaseSchema, type Plan, storageSchema } from '@/lib/plan/schema';
 import { originalSources, type Sources, sourcePresets } from '@/lib/plan/sources/sources';
 
 describe('plan.sources.valid', () => {
@@ -282,6 +284,17 @@ describe('plan.bundle.file', () => {
     ],
     rejected: [
       {
+        title: 'Longhorn without its manifest',
+        plan: (plan) => Object.assign(plan, { storage: storageSchema.parse({ kind: 'longhorn' }) }),
+        findings: [
+          {
+            severity: 'block',
+            path: 'artifacts.folder',
+            values: { problem: 'part', file: 'longhorn/longhorn-1.12.1.yaml', folder: '/srv/bundle' },
+          },
+        ],
+      },
+      {
         title: 'a listed file is not there',
         bundle: {
           folder: '/srv/bundle',
@@ -456,6 +469,50 @@ describe('plan.bundle.arch', () => {
             values: { found: 'amd64', needed: 'arm64', hosts: 'node-2' },
           },
         ],
+      },
+    ],
+  });
+});
+
+describe('plan.bundle.images', () => {
+  const withMysql = (plan: Plan) => Object.assign(plan, { database: databaseSchema.parse({ kind: 'mysql-group' }) });
+  const holding = (...tags: string[]) => {
+    const index = sampleBundle();
+    index.images.push({ path: 'images/mysql.tar', tags });
+    return { folder: '/srv/bundle', index, problems: [] };
+  };
+  const whole = holding('mysql:8.4', 'docker.io/library/haproxy:3.2');
+  const warning = (problem: string, section: string, count: number, needed: string) => [
+    { severity: 'warn' as const, path: 'artifacts.folder', values: { problem, section, count, needed } },
+  ];
+
+  testRule(planBundleImages, {
+    accepted: [
+      { title: 'both of MySQL, one by its short name', plan: withMysql, bundle: whole },
+      { title: 'a bundle that was not read', plan: withMysql, bundle: null },
+      {
+        title: 'NFS, whose image is another rule',
+        plan: (plan) => Object.assign(plan, { storage: storageSchema.parse({ kind: 'nfs-server' }) }),
+      },
+    ],
+    rejected: [
+      {
+        title: 'MySQL without its proxy',
+        plan: withMysql,
+        bundle: holding('mysql:8.4'),
+        findings: warning('absent', 'database', 1, 'docker.io/library/haproxy:3.2'),
+      },
+      {
+        title: 'Longhorn with five images less, of which three are named',
+        plan: (plan) => Object.assign(plan, { storage: storageSchema.parse({ kind: 'longhorn' }) }),
+        bundle: holding(...longhornImages.slice(5)),
+        findings: warning('absent', 'storage', 5, `${longhornImages.slice(0, 3).join(', ')}, +2`),
+      },
+      {
+        title: 'a cluster that exists, whose nodes get none of them',
+        plan: (plan) => Object.assign(withMysql(plan).kubernetes, { distribution: 'existing' }),
+        bundle: whole,
+        findings: warning('existing', 'database', 2, 'docker.io/library/mysql:8.4, docker.io/library/haproxy:3.2'),
       },
     ],
   });

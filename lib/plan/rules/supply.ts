@@ -1,9 +1,13 @@
-import { distributionOf, onExistingCluster } from '@/lib/modules/of-plan';
+import { distributionOf, onExistingCluster, traitsOf } from '@/lib/modules/of-plan';
+import type { BundleIndex } from '@/lib/plan/bundle-index';
 import type { BundleProblem } from '@/lib/plan/bundle-reading';
 import { bundleVersions, missingParts } from '@/lib/plan/bundle-versions';
 import { credentialUses } from '@/lib/plan/credential-kinds';
 import { credentialProblemAt } from '@/lib/plan/credential-problem';
+import { fullImageName } from '@/lib/plan/full-image-name';
+import { registryHostOf } from '@/lib/plan/rainbond-images';
 import { type Found, rule } from '@/lib/plan/rule';
+import type { Plan } from '@/lib/plan/schema';
 import { loginHosts } from '@/lib/plan/sources/login-hosts';
 import { originsOfPlan } from '@/lib/plan/sources/origins-of-plan';
 import { originIn } from '@/lib/plan/sources/source-kind';
@@ -99,6 +103,8 @@ const fileProblems: Record<string, Known | undefined> = {
   'file-unlisted': { key: 'unlisted', severity: 'info' },
 };
 
+const services = ['storage', 'database'] as const;
+
 const isWrongChecksum = ({ code }: { code: string }) => code === 'checksum-wrong';
 
 /** What a chart's archive is instead, or which image it is about; other problems have nothing to say beside the file's name. */
@@ -108,6 +114,13 @@ function saidOf(problem: BundleProblem): { found?: string } {
   if (problem.code === 'not-a-chart') return { found: problem.reason === 'not-gzip' ? 'damaged' : 'other' };
   return problem.code === 'chart-of-another' ? { found: problem.found } : {};
 }
+
+/** What storage and database are installed from. An upgrade and a host that joins don't need it, so that preflight doesn't ask for it. */
+const missingOfServices = ({ files }: BundleIndex, plan: Plan): string[] =>
+  services
+    .flatMap((section) => traitsOf(section, plan[section].kind).files?.(plan[section] as never, plan) ?? [])
+    .map(({ path }) => path)
+    .filter((path) => !files.some((file) => file.path === path));
 
 /** Every listed file is there and can be read, and every part that an install needs is listed. */
 export const planBundleFile = rule('plan.bundle.file', 'artifacts', ({ plan, bundle }) => {
@@ -131,12 +144,35 @@ export const planBundleFile = rule('plan.bundle.file', 'artifacts', ({ plan, bun
     // Nothing of kubeadm is installed on a cluster that exists.
     hasBroken || onExistingCluster(plan)
       ? []
-      : missingParts(bundle.index, plan).map((file) => ({
+      : [...missingParts(bundle.index, plan), ...missingOfServices(bundle.index, plan)].map((file) => ({
           severity: 'block' as const,
           path,
           values: { problem: 'part', file, folder },
         }));
   return [...broken, ...absent];
+});
+
+/** Nodes may reach a registry although the plan has a bundle: a warning. */
+export const planBundleImages = rule('plan.bundle.images', 'artifacts', ({ plan, bundle }) => {
+  const { artifacts, registry } = plan;
+  if (artifacts.kind !== 'bundle' || !bundle?.index || bundle.folder !== artifacts.folder) return [];
+  const existing = onExistingCluster(plan);
+  const brought = new Set(existing ? [] : bundle.index.images.flatMap(({ tags }) => tags.map(fullImageName)));
+  const own = registry.kind === 'external' ? registry.address : '';
+  return services.flatMap((section): Found[] => {
+    const { images, imagesMayDiffer } = traitsOf(section, plan[section].kind);
+    const wanted = images && !imagesMayDiffer ? images(plan[section] as never, plan) : [];
+    const missing = wanted.filter((name) => !brought.has(name) && registryHostOf(name) !== own);
+    if (missing.length === 0) return [];
+    const values = {
+      problem: existing ? 'existing' : 'absent',
+      section,
+      count: missing.length,
+      // `slipway bundle check` names them all.
+      needed: [...missing.slice(0, 3), ...(missing.length > 3 ? [`+${missing.length - 3}`] : [])].join(', '),
+    };
+    return [{ severity: 'warn', path: 'artifacts.folder', values }];
+  });
 });
 
 export const planBundleChecksum = rule('plan.bundle.checksum', 'artifacts', ({ plan, bundle }) => {
@@ -182,6 +218,7 @@ export default [
   planSourcesDirect,
   planBundleMissing,
   planBundleFile,
+  planBundleImages,
   planBundleChecksum,
   planBundleArch,
   planBundleContainerd,

@@ -5,6 +5,7 @@ const traits: Traits<'storage', 'external-nfs'> = {
   storageClass: ({ storageClass }) => ({ name: storageClass, shared: true }),
   // Nodes of a cluster that exists pull it.
   images: (chosen, { kubernetes }) => (kubernetes.distribution === 'existing' ? [] : [provisionerImageOf(chosen, [])]),
+  imagesMayDiffer: true,
   packages: () => ['nfs-client'],
   service: ({ server, path, version }) => ({ kind: 'nfs', name: `NFS ${version}`, addresses: [`${server}:${path}`] }),
   outside: ({ server }) => [{ id: 'service:nfs', address: server }],

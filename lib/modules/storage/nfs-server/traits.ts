@@ -13,6 +13,7 @@ const traits: Traits<'storage', 'nfs-server'> = {
   storageClass: ({ storageClass }) => ({ name: storageClass, shared: true }),
   // Nodes of a cluster that exists pull it.
   images: (chosen, { kubernetes }) => (kubernetes.distribution === 'existing' ? [] : [provisionerImageOf(chosen, [])]),
+  imagesMayDiffer: true,
   node: ({ path, storageClass }, servers) => ({
     address: addressOfFirst(servers, `:${path}`),
     values: { storageClass },
