@@ -58,3 +58,11 @@ test('a cluster that was there before is asked and watched by its sealed kubecon
   expect(secrets.map(({ id }) => id)).toContain('kubeconfig');
   expect(steps[0]?.outputs).toEqual([]);
 });
+
+test('on a cluster that exists containerd restarts after the images have come, and before anything else changes', () => {
+  const existing = goldenInput('existing-vip');
+  const { steps, phases } = compileRainbondUpgrade(existing.plan, existing.facts, goldenBundle());
+  expect(before(steps, 'registry-folder/node-3')).toContain('rainbond-images/node-3');
+  expect(before(steps, 'rainbond-namespace/node-2')).toContain('registry-folder/node-3');
+  expect(phases.map(({ id }) => id)).toEqual([...new Set(steps.map(({ phase }) => phase))]);
+});
