@@ -6,6 +6,7 @@ import type { Result } from '../result';
 import { runPreflight } from '../session';
 import { closeLab, labContext, labSh } from '../testing/lab';
 import { accessChecks, accessScripts } from './access';
+import { during } from './testing/lab';
 
 const name = labHostName();
 
@@ -125,6 +126,17 @@ describe.runIf(labWanted)('a lab host', { timeout: 60_000 }, () => {
     });
     const apart = await outcomeOf('host.notinstaller', labTarget('root'), { consoleMachineId: 'f'.repeat(32) });
     expect(apart.state).toBe('passed');
+  });
+
+  test.each([
+    ['slipway-0a1b2c3d-packages-node1-1', 'finding'],
+    ['slipway-drill', 'finding'],
+    ['slipway-firewall', 'passed'],
+    ['slipway-firewall-watch', 'passed'],
+    ['slipway-nfs-copy', 'passed'],
+  ])('host.lock: the active unit %s gives %s', async (unit, state) => {
+    const active: [string, string] = [`systemd-run --collect --unit ${unit} sleep 60`, `systemctl stop ${unit}`];
+    expect(await during(active, () => outcomeOf('host.lock', labTarget('root')))).toMatchObject({ state });
   });
 
   test('host.lock: another installer’s lock that is fresh blocks, an old one passes', async () => {

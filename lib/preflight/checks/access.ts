@@ -174,6 +174,8 @@ export function notInstallerOutcome(
 /** Lock files of installers, and seconds after which their owner has stopped refreshing them (k0sctl, phase/lock.go: 30). */
 const lockFiles = ['/run/lock/k0sctl', '/run/lock/kubekey', '/run/lock/slipway'];
 const staleAfterSeconds = 30;
+/** A step's unit, named after its run, or a drill. Slipway's other units, such as the firewall's, are always active. */
+const workingUnit = /^slipway-([0-9a-f]{8}-|drill)/;
 
 const lock: HostCheck = {
   kind: 'host',
@@ -195,7 +197,7 @@ const lock: HostCheck = {
       .filter(([, , age]) => Number(age) < staleAfterSeconds)
       .map(([, file = '']) => file);
     const running = lines.slice(units + 1, -1).map((line) => line.trim().split(/\s+/)[0] ?? '');
-    const who = [...held, ...running].filter((each) => each !== '');
+    const who = [...held, ...running.filter((unit) => workingUnit.test(unit))];
     const values = { who: who[0] ?? '', count: who.length };
     return who.length === 0 ? passed(values) : finding('block', values, who.join('\n'));
   },
