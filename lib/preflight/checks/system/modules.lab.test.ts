@@ -38,6 +38,19 @@ describe.runIf(labWanted)('a lab host', { timeout: 60_000 }, () => {
     expect(outcome).toMatchObject({ severity: 'block', values: { modules: 'vxlan', state: 'forbidden' } });
   });
 
+  test('mod.vxlan: faked reading: loaded now, but forbidden at the next boot blocks', async () => {
+    const loaded: [string, string] = [
+      'mkdir -p /sys/module/vxlan; echo live > /sys/module/vxlan/initstate',
+      'rm -rf /sys/module/vxlan; rmdir /sys/module 2>/dev/null || true',
+    ];
+    const outcome = () => outcomeOnLab(checkOf('mod.vxlan'));
+    expect(await during(loaded, outcome)).toMatchObject({ state: 'passed', values: { state: 'active' } });
+    expect(await during(both(loaded, forbid('vxlan')), outcome)).toMatchObject({
+      severity: 'block',
+      values: { state: 'forbidden' },
+    });
+  });
+
   test('mod.vxlan: a kernel whose configuration can’t be read is not run', async ({ skip }) => {
     skip(
       (await labSh('ls /lib/modules /boot 2>/dev/null | grep -v : || true')).trim() !== '',

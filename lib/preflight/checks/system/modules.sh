@@ -30,11 +30,13 @@ see_kernel_options() {
 }
 # MODULE OPTION
 state_of() {
-  local said
-  if is_there "$1" || [ -d "/sys/module/$1" ]; then echo active
+  local said disabled='install +[^ ]*/(true|false)'
+  # A module that was loaded before the host was hardened is gone after the next boot.
+  if [ -e "/sys/module/$1/initstate" ] && [[ $(modprobe --show-depends "$1" 2> /dev/null) =~ $disabled ]]; then echo forbidden
+  elif is_there "$1" || [ -d "/sys/module/$1" ]; then echo active
   elif [ -d "/lib/modules/$release" ] && type -P modprobe > /dev/null; then
     if ! said=$(modprobe -n -v "$1" 2>&1); then echo absent
-    elif [[ $said =~ install\ +[^\ ]*/(true|false) ]]; then echo forbidden
+    elif [[ $said =~ $disabled ]]; then echo forbidden
     else echo loadable
     fi
   else
