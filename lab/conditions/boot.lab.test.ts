@@ -20,6 +20,22 @@ ln -sf ../sysctl.conf /etc/sysctl.d/99-sysctl.conf
 echo 'net/ipv4/conf/all/forwarding=0' > /etc/sysctl.d/zzz-cis.conf
 echo '-net.bridge.bridge-nf-call-iptables = 0' > /usr/lib/sysctl.d/99-vendor.conf`;
 
+test.each([
+  [
+    'rc.local turns forwarding off',
+    `printf '#!/bin/sh\\nsleep 2; sysctl -w net.ipv4.ip_forward=0\\n' > /etc/rc.local; chmod +x /etc/rc.local`,
+  ],
+  ['systemd applies no kernel settings', 'systemctl mask systemd-sysctl'],
+])('forwarding is on after a reboot although %s', { timeout: 300_000 }, async (_name, condition) => {
+  await bareHosts();
+  await labSh(condition);
+  const run = await installOnLab(await labPlan(), ['prepare-os']);
+  expect(run, run.log).toMatchObject({ failed: null });
+  await reboot();
+  await labSh('systemctl is-system-running --wait || true');
+  expect(await labSh('sysctl -n net.ipv4.ip_forward')).toBe('1\n');
+});
+
 describe('a host whose boot would undo the install', { timeout: 900_000 }, () => {
   const files = () =>
     labSh('cat /etc/sysctl.conf /etc/sysctl.d/*; ls /etc/sysctl.conf* /etc/sysctl.d /etc/cloud/cloud.cfg.d');

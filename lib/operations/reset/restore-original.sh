@@ -15,7 +15,7 @@ restore_original() {
     hostnamectl set-hostname "$name" 2> /dev/null || hostname "$name"
   fi
   if [ -f $original/selinux ]; then
-    sed -i 's/^SELINUX=permissive$/SELINUX=enforcing/' /etc/selinux/config
+    replace_selinux_mode permissive enforcing -i --follow-symlinks /etc/selinux/config
     setenforce 1 || echo 'SELinux is enforcing after the next reboot'
   fi
   systemctl daemon-reload

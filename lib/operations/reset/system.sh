@@ -19,6 +19,8 @@ fi
 . lib/runbook/site-firewall/close.sh
 . lib/runbook/kubernetes/lasting-settings.sh
 undo_lasting
+. lib/runbook/kubernetes/kernel-unit.sh
+remove_kernel_unit
 if installed container-runtime; then
   [ ! -f /etc/systemd/system/containerd.service ] || systemctl disable --now --quiet containerd
   if [ -e /usr/bin/containerd ] || [ -e $original/files/usr/local/bin/containerd ] || command -v dockerd > /dev/null; then

@@ -1,5 +1,6 @@
 #!/bin/bash
 # `record_original` saves what the first install replaces on a host, for a reset to restore.
+. lib/runbook/kubernetes/selinux.sh
 
 original=/var/lib/slipway/original
 runtime_files=(/etc/containerd/{config.toml,certs.d,mirrors-ca.crt} /etc/systemd/system/containerd.service /etc/crictl.yaml
@@ -17,7 +18,7 @@ record_original() {
     [ ! -e "$path" ] || (cd / && cp -a --parents "$path" $original.new/files)
   done
   hostname > $original.new/hostname
-  ! grep -qsx SELINUX=enforcing /etc/selinux/config || touch $original.new/selinux
+  ! selinux_enforces_at_boot || touch $original.new/selinux
   [ "$(systemctl is-enabled swap.target 2> /dev/null)" != masked ] || touch $original.new/swap-masked
   for unit in containerd keepalived firewalld nfs-server; do
     ! systemctl is-active --quiet $unit || echo $unit

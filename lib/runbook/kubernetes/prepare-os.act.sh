@@ -15,6 +15,8 @@ sysctl -q -w net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1
 sysctl -q -w net.bridge.bridge-nf-call-ip6tables=1 2>/dev/null || true
 . lib/runbook/kubernetes/lasting-settings.sh
 make_lasting
+. lib/runbook/kubernetes/kernel-unit.sh
+install_kernel_unit
 echo 'Swap off'
 switch_swap_off
 if [ -f /etc/fstab ] && ! without_boot_swap /etc/fstab | cmp -s - /etc/fstab; then
@@ -36,9 +38,9 @@ kept=$(sed '/^# slipway begin$/,/^# slipway end$/d' /etc/hosts)
 cat /var/lib/slipway/hosts.new > /etc/hosts
 rm -f /var/lib/slipway/hosts.new
 if [ "$relax_selinux" = yes ]; then
-  if command -v getenforce >/dev/null && [ "$(getenforce)" = Enforcing ]; then
+  if selinux_enforces; then
     echo 'SELinux permissive'
     setenforce 0
   fi
-  [ ! -f /etc/selinux/config ] || sed -i 's/^SELINUX=enforcing$/SELINUX=permissive/' /etc/selinux/config
+  ! selinux_enforces_at_boot || replace_selinux_mode enforcing permissive -i --follow-symlinks /etc/selinux/config
 fi

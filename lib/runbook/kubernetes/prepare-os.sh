@@ -12,4 +12,4 @@ kernel_ready() {
 }
 named() { [ "$(hostname)" = "$host_name" ] || { echo "hostname is $(hostname)"; return 1; }; }
 hosts_known() { sed -n '/^# slipway begin$/,/^# slipway end$/p' /etc/hosts | cmp -s - "$hosts_block" || { echo '/etc/hosts lacks the block'; return 1; }; }
-selinux_permissive() { ! command -v getenforce >/dev/null || { [ "$(getenforce)" != Enforcing ] && ! grep -qsx SELINUX=enforcing /etc/selinux/config; } || { echo 'SELinux is enforcing'; return 1; }; }
+. lib/runbook/kubernetes/selinux.sh

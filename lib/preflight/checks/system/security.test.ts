@@ -44,6 +44,13 @@ test('selinux.mode: permissive until the next boot is a finding', () => {
   });
 });
 
+test('selinux.mode: a kernel parameter that overrides the file is a risk without a fix', () => {
+  const outcome = judged(mode, 'enforce 0\nparameter enforcing=1\nSELINUX=permissive\n');
+  expect(outcome).toMatchObject({ risk: true, values: { atBoot: 'parameter' } });
+  expect(mode.fix?.script(contextOf(), host, outcome.values)).toBeNull();
+  expect(judged(mode, 'enforce 0\nparameter enforcing=0\nSELINUX=permissive\n')).toMatchObject({ state: 'passed' });
+});
+
 const label = (usr: string, local: string, lib: string) =>
   `label system_u:object_r:${usr}:s0 /usr/bin\nlabel system_u:object_r:${local}:s0 /usr/local/bin\nlabel system_u:object_r:${lib}:s0 /var/lib\n`;
 

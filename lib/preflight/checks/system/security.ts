@@ -1,6 +1,7 @@
 import { distributionOf } from '@/lib/modules/of-plan';
 import { relaxesSelinux } from '@/lib/runbook/host-security';
 import { quoteAll } from '@/lib/text/quote';
+import { scriptFile } from '@/lib/text/script-file';
 import { type CheckValues, finding, passed, unreadable } from '../../check';
 import { checkScript } from '../../host-script';
 import { runsKubernetes } from '../applies';
@@ -11,6 +12,8 @@ import { hostCheck } from './host-check';
 const types: Record<string, string> = { '/usr/bin': 'bin_t', '/usr/local/bin': 'bin_t', '/var/lib': 'var_lib_t' };
 
 const selinuxScript = () => checkScript('system/selinux.sh', { paths: Object.keys(types).join(' ') });
+
+const modeFunctions = () => scriptFile('lib/runbook/kubernetes/selinux.sh');
 
 const modeOf = (stdout: string): 'enforcing' | 'permissive' | 'disabled' | null => {
   const said = /^enforce (0|1|absent)$/m.exec(stdout)?.[1];
@@ -25,11 +28,14 @@ const selinuxMode = hostCheck({
   id: 'selinux.mode',
   source: 'Kubernetes “Installing kubeadm”: SELinux permissive',
   appliesTo: runsKubernetes,
-  byHand: () => 'getenforce; grep ^SELINUX= /etc/selinux/config',
+  byHand: () => 'getenforce; grep ^SELINUX= /etc/selinux/config; cat /proc/cmdline',
   script: selinuxScript,
   judge: (reading, context, host) => {
     const mode = modeOf(reading.stdout);
     if (!mode) return unreadable(reading);
+    // It overrides the file, so the install's change would last only until the next boot.
+    if (/^parameter enforcing=1$/m.test(reading.stdout))
+      return finding('risk', { mode, atBoot: 'parameter', by: 'nobody' });
     const atBoot = /^SELINUX=\s*(\w+)/m.exec(reading.stdout)?.[1]?.toLowerCase() ?? 'none';
     const byInstall = relaxesSelinux(context.plan, context.facts[host.name]);
     const values = { mode, atBoot, by: byInstall ? 'install' : 'nobody' };
@@ -39,10 +45,12 @@ const selinuxMode = hostCheck({
     return finding(byInstall ? 'info' : context.plan.selinux === 'keep' ? 'risk' : 'warn', values);
   },
   fix: {
-    files: () => [{ path: '/etc/selinux/config', filter: "sed 's/^SELINUX=enforcing$/SELINUX=permissive/'" }],
-    script: () => '[ ! -w /sys/fs/selinux/enforce ] || setenforce 0',
-    verify: () => `if [ -r /sys/fs/selinux/enforce ] && grep -q 1 /sys/fs/selinux/enforce; then return 1; fi
-! grep -qs '^SELINUX=enforcing$' /etc/selinux/config`,
+    files: () => [
+      { path: '/etc/selinux/config', filter: `${modeFunctions()}\nreplace_selinux_mode enforcing permissive` },
+    ],
+    script: (_context, _host, { atBoot }) =>
+      atBoot === 'parameter' ? null : '[ ! -w /sys/fs/selinux/enforce ] || setenforce 0',
+    verify: () => `${modeFunctions()}\nselinux_permissive`,
   },
 });
 

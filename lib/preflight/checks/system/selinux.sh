@@ -4,6 +4,7 @@
 
 if [ -r /sys/fs/selinux/enforce ]; then
   read -r enforce < /sys/fs/selinux/enforce || [ -n "$enforce" ] && echo "enforce $enforce"
+  grep -oE '(^| )enforcing=[01]' /proc/cmdline | sed -n '$s/^ */parameter /p'
   # shellcheck disable=SC2086 # several paths
   stat -c 'label %C %n' $paths
 else
