@@ -37,14 +37,22 @@ async function peakMib({ running }: Platform, work: () => Promise<unknown>): Pro
   return Math.round(peak / 2 ** 20);
 }
 
-/** Of the run whose page is open. */
-async function volumeSeconds({ page, running }: Platform): Promise<number> {
+/** The seconds that each step of the newest run took. Prints them with their starts, which shows where the time goes. */
+async function stepSeconds({ page, running }: Platform): Promise<Map<string, number>> {
   const [planId] = planAddress(page).split('/').slice(-1);
   const [{ id }] = await (await page.request.get(`${running.url}/api/v1/runs?planId=${planId}`)).json();
   const { steps } = await viewOfRun({ origin: running.url, cookie: await cookieOf(page), runId: id });
-  const { startedAt, finishedAt } = steps.find((step) => step.id === 'back-up-volume/volume-1')?.attempts.at(-1) ?? {};
-  if (!startedAt || !finishedAt) throw new Error('the run has no step for the volume');
-  return (finishedAt - startedAt) / 1000;
+  const times = steps
+    .flatMap(({ id: step, attempts }) => {
+      const { startedAt, finishedAt } = attempts.at(-1) ?? {};
+      return startedAt && finishedAt ? [{ step, startedAt, seconds: (finishedAt - startedAt) / 1000 }] : [];
+    })
+    .sort((a, b) => a.startedAt - b.startedAt);
+  for (const { step, startedAt, seconds } of times)
+    process.stderr.write(
+      `${((startedAt - (times[0]?.startedAt ?? 0)) / 1000).toFixed(1)}\t${seconds.toFixed(1)}\t${step}\n`,
+    );
+  return new Map(times.map(({ step, seconds }) => [step, seconds]));
 }
 
 async function plainResticSeconds({ port, user, password }: TargetServer): Promise<number> {
@@ -81,7 +89,8 @@ try {
   const small = await peakMib(platform, () => backUp(page));
   await inVolume(facts, fill(mib));
   const large = await peakMib(platform, () => backUp(page));
-  const backup = await volumeSeconds(platform);
+  const backup = (await stepSeconds(platform)).get('back-up-volume/volume-1');
+  if (!backup) throw new Error('the run has no step for the volume');
   const plain = await plainResticSeconds(s3);
   process.stderr.write(`backup: ${backup} s, plain restic: ${plain} s, memory: ${small} and ${large} MiB\n`);
   const files = await volumeListing(facts);
@@ -90,6 +99,7 @@ try {
   platform = await slipwayFromBackup(browser, facts, s3, key);
   await replaceHosts(platform);
   const restore = await restorePlatform(platform);
+  await stepSeconds(platform);
   expect(await volumeListing(platform.facts)).toBe(files);
   console.log(
     JSON.stringify({
