@@ -63,7 +63,8 @@ export async function runScenario(
     print(`FAILED ${scenario.name}: ended with ${code} after ${passed} passed tests\n`);
     return { passed, failed: 1 };
   }
-  const real = /\/(smoke|real-rainbond)\./.test(scenario.command.join()) && isPresent('real-rainbond', env);
+  const real =
+    /\/(smoke|real-rainbond|disaster-recovery)\./.test(scenario.command.join()) && isPresent('real-rainbond', env);
   recordPass(record, scenario.name, {
     date: new Date().toISOString().slice(0, 10),
     ...state,

@@ -10,7 +10,7 @@ vm_base() {
     die 'virtual machines need qemu-system-x86_64 and cpio'
   debs=$(packages_folder "$base" kernel linux-image-cloud-amd64 busybox-static)
   # shellcheck disable=SC2086
-  packages=$(packages_folder "$base" packages $product_packages)
+  packages=$(packages_folder "$base" packages $product_packages ${LAB_VM_PACKAGES:-})
   out=$cache/vm-$({ echo "$debs $packages"; declare -f vm_base; } | sha256sum | cut -c1-12)
   if [ ! -d "$out" ]; then
     echo 'making the base of virtual machines' >&2
@@ -92,6 +92,9 @@ make_vm_disk() { # NODE VM-BASE
   printf 'w /sys/kernel/debug/sched/%s - - - - %s\n' features NO_WAKEUP_PREEMPTION min_granularity_ns 20000000 latency_ns 100000000 preempt none \
     > "$h/root/etc/tmpfiles.d/lab.conf"
   [ -z "${imported:-}" ] || cp -al "$imported"/* "$h/root/var/lib/"
+  # At its first boot the machine would take minutes to label its files.
+  [ ! -f "$h/root/etc/selinux/config" ] || chroot "$h/root" setfiles -F /etc/selinux/default/contexts/files/file_contexts / || die "cannot label the files of $1"
+  truncate -s 100G "$h/empty-disk"
   mke2fs -q -t ext4 -T largefile -N 400000 -d "$h/root" "$h/disk.new" 80G > /dev/null
   rm -rf "${h:?}"/root/{usr,var/lib/containerd}
   mv "$h/disk.new" "$h/disk"
@@ -99,17 +102,18 @@ make_vm_disk() { # NODE VM-BASE
 
 # At random addresses each program would be translated anew at each start, and two processors would mostly wait for each other.
 boot_vm() {
-  local n=$1 h=$dir/hosts/$1 vm d
+  local n=$1 h=$dir/hosts/$1 vm d security=
   vm=$(cat "$h/vm")
+  [ ! -f "$h/root/etc/selinux/config" ] || security=security=selinux
   ip link del "$(cable "$n")" 2> /dev/null || true
   ip tuntap add "$(cable "$n")" mode tap
   ip link set "$(cable "$n")" master "$br" up
   (
     for d in /proc/"$BASHPID"/fd/*; do [ "${d##*/}" -le 2 ] || eval "exec ${d##*/}>&-"; done
-    exec setsid qemu-system-x86_64 -name "$(machine "$n")" -machine q35 -accel tcg,tb-size=1024 -cpu Westmere -smp 1 -m 8448 -nodefaults -display none -serial stdio \
+    exec setsid qemu-system-x86_64 -name "$(machine "$n")" -machine q35 -accel tcg,tb-size=1024 -cpu Westmere -smp "${LAB_VM_CPUS:-1}" -m 8448 -nodefaults -display none -serial stdio \
       -kernel "$vm/kernel" -initrd "$vm/initrd" -uuid "$(sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/' "$h/root/etc/machine-id")" \
-      -append "console=ttyS0 quiet mitigations=off nokaslr norandmaps init_on_alloc=0 systemd.getty_auto=no lab_address=$(address "$n") lab_gateway=$net.1" \
-      -drive "file=$h/disk,format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
+      -append "console=ttyS0 quiet net.ifnames=0 $security mitigations=off nokaslr norandmaps init_on_alloc=0 systemd.getty_auto=no lab_address=$(address "$n") lab_gateway=$net.1" \
+      -drive "file=$h/disk,format=raw,if=virtio,cache=unsafe" -drive "file=$h/empty-disk,format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
       -netdev "tap,id=net,ifname=$(cable "$n"),script=no,downscript=no" -device "virtio-net-pci,netdev=net,mac=52:54:00:00:00:$(printf %02x "${n#node}")" \
       < /dev/null > "$h/console.log" 2>&1
   ) &

@@ -1,0 +1,131 @@
+import { expect, type Page, test } from '@playwright/test';
+import { planToYaml } from '../lib/plan/document/plan-yaml';
+import { newPlan } from '../lib/plan/new-plan';
+import { acceptHosts, newSlipway, type Platform } from './recovery/platform';
+import {
+  importPlan,
+  install,
+  newCredential,
+  openStep,
+  planAddress,
+  saved,
+  takeBundledKubernetes,
+} from './testing/journey';
+import { lab } from './testing/lab';
+import { picture } from './testing/looks';
+import { startTyped } from './testing/operations';
+import { blockingChecks } from './testing/preflight';
+import { bundledImage } from './testing/rainbond';
+import { endsWell } from './testing/run-log';
+
+/** What no container can show: Debian's own kernel with cgroup v2, modules, SELinux, swap and a disk. The plan has none of the lab's overrides. */
+test.describe.configure({ mode: 'serial', timeout: 40 * 60_000 });
+test.skip(!process.env.LAB_VM_PACKAGES, 'runs as a scenario: see e2e/scenarios.ts');
+
+const siteSettings = `set -e
+sed -i 's/^SELINUX=.*/SELINUX=Enforcing /' /etc/selinux/config
+printf 'blacklist %s\\n' overlay br_netfilter > /etc/modprobe.d/site.conf
+fallocate -l 64M /swapfile; chmod 600 /swapfile; mkswap -q /swapfile; swapon /swapfile
+printf '#!/bin/sh\\nswapon /swapfile\\n' > /etc/rc.local; chmod +x /etc/rc.local
+setenforce 1`;
+
+const application = `apiVersion: v1
+kind: Pod
+metadata: {name: web, labels: {app: web}}
+spec:
+  volumes: [{name: data, emptyDir: {}}]
+  containers:
+    - name: web
+      image: ${bundledImage}
+      command: [httpd, -f, -p, '8080', -h, /data]
+      volumeMounts: [{name: data, mountPath: /data}]
+      resources: {limits: {memory: 64Mi}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}`;
+
+let platform: Platform;
+let page: Page;
+let plan: string;
+
+const onHost = async (command: string) => (await lab.ssh('node1', command)).trim();
+const inPod = (command: string) => lab.kubectl('node1', `exec web -- sh -c '${command}'`).catch(String);
+const slowly = { timeout: 10 * 60_000, intervals: [15_000] };
+/** Through cluster DNS and the Service. */
+const serves = () => expect.poll(() => inPod('timeout 10 wget -qO- http://web/'), slowly).toBe('kept\n');
+
+test.beforeAll(async ({ browser }) => {
+  await lab.run('bundle', 'standin');
+  await lab.run('down');
+  await lab.run('vm', 'node1');
+  await onHost(siteSettings);
+  platform = await newSlipway(browser, await lab.facts(1));
+  ({ page } = platform);
+});
+test.afterAll(() => lab.end(platform?.running, page));
+
+test('preflight finds the swap, and its fix runs while SELinux enforces', async () => {
+  const { facts, running } = platform;
+  expect(await onHost('stat -fc %T /sys/fs/cgroup; getenforce')).toBe('cgroup2fs\nEnforcing');
+  const draft = newPlan('machine', 'one-host');
+  const hosts = draft.hosts.map((host) => ({ ...host, address: facts.hosts[0]?.address ?? '', dataDisk: '/dev/vdb' }));
+  await importPlan(
+    page,
+    running.url,
+    planToYaml({ ...draft, hosts, dataFolder: '/data', artifacts: { kind: 'bundle', folder: facts.bundle } }),
+  );
+  plan = planAddress(page);
+  await newCredential(page, { name: 'lab-key', privateKey: await lab.privateKey(facts) });
+  await acceptHosts(platform);
+  await openStep(page, 'Kubernetes');
+  await takeBundledKubernetes(page);
+  await saved(page);
+  expect(await blockingChecks(page)).toEqual(['swap.off']);
+
+  await page.goto(`${plan}/install`);
+  const swap = page.getByRole('listitem').filter({ hasText: 'Swap is on' });
+  await expect(swap).toBeVisible();
+  await picture(page, 'lab-machine-summary');
+  await swap.getByRole('link', { name: 'Fix…' }).click();
+  await page.getByRole('button', { name: /^Fix on / }).click();
+  await page.waitForURL(/\/install$/);
+  await expect.poll(() => onHost('swapon --show; getenforce'), slowly).toBe('Enforcing');
+});
+
+test('it installs once the disk is confirmed, and a pod gets its memory limit', async () => {
+  const risk = page.getByRole('listitem').filter({ hasText: 'can be accepted' }).filter({ hasText: '/dev/vdb' });
+  await risk.getByRole('button', { expanded: false }).click({ timeout: slowly.timeout });
+  await page.getByRole('button', { name: 'Accept with a reason' }).click();
+  await page.getByLabel('Reason for accepting').fill('The disk is new');
+  await page.getByRole('button', { name: 'Accept', exact: true }).click();
+  await install(page);
+  await endsWell(page, page.getByText(/^Kubernetes is running on/), 30 * 60_000);
+  await lab.apply('node1', application);
+  await expect
+    .poll(() => inPod('echo kept > /data/index.html; cat /sys/fs/cgroup/memory.max'), slowly)
+    .toBe(`${64 * 2 ** 20}\n`);
+  await serves();
+});
+
+test('the pod serves its file after a power cut, despite blacklisted modules and swap in rc.local', async () => {
+  await onHost('sync');
+  await lab.run('kill', 'node1');
+  await lab.run('start', 'node1');
+  await serves();
+  expect(await onHost('swapon --show; getenforce')).toBe('Permissive');
+  expect(await onHost('findmnt -no SOURCE /var/lib/etcd')).toBe('/dev/vdb[/slipway-mounts/var-lib-etcd]');
+});
+
+test('preflight doesn’t take Slipway’s own services for a conflict', async () => {
+  expect(await blockingChecks(page)).toEqual([]);
+});
+
+test('a reset makes SELinux enforcing again', async () => {
+  await page.goto(`${plan}/operations/reset`);
+  await startTyped(page, 'Reset hosts…', 'machine', 'Delete cluster machine');
+  await endsWell(page, page.getByText('The hosts are reset'));
+  expect(await onHost('getenforce; grep ^SELINUX= /etc/selinux/config')).toBe('Enforcing\nSELINUX=enforcing');
+  expect(await onHost('find /etc/systemd/system -name "*slipway*"')).toBe('');
+});

@@ -1,0 +1,20 @@
+import type { Page } from '@playwright/test';
+import type { Report } from '@/lib/preflight/result';
+import { expect } from './expect';
+import { planAddress } from './journey';
+
+/** Runs preflight for the open plan. Returns the checks that block, without risks: those depend on how busy this machine is. */
+export async function blockingChecks(page: Page): Promise<string[]> {
+  const address = `${planAddress(page).replace('/plans/', '/api/v1/plans/')}/preflight`;
+  await expect(await page.request.post(address, { data: {}, headers: { origin: new URL(address).origin } })).toBeOK();
+  const report = async (): Promise<Report> => (await (await page.request.get(address)).json()).report;
+  await expect.poll(async () => (await report()).state, { timeout: 10 * 60_000, intervals: [3000] }).toBe('finished');
+  const { results } = await report();
+  return [
+    ...new Set(
+      results.flatMap((each) =>
+        each.state === 'finding' && each.severity === 'block' && !each.risk ? [each.check] : [],
+      ),
+    ),
+  ];
+}
