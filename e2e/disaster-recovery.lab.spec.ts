@@ -118,7 +118,10 @@ test('the platform is restored on new hosts, although Slipway is killed while it
   await page.goto(`${planAddress(page)}/review`);
   await picture(page, 'lab-recovery-review');
   const seconds = await restorePlatform(platform, async () => {
-    const loading = () => lab.kubectl(firstNode(facts), 'get pods -A -l slipway.io/volume-pod -o name').catch(() => '');
+    const loading = () =>
+      lab
+        .kubectl(firstNode(facts), 'get events --field-selector reason=Scheduled -o name | grep slipway-volume-')
+        .catch(() => '');
     await expect.poll(loading, { timeout: 20 * 60_000, intervals: [3000] }).not.toBe('');
     await running.kill();
     await running.restart();

@@ -154,7 +154,7 @@ function remoteSteps(
         transfer: {
           kind: 'save',
           part: volumePart(volume),
-          ...onMounted('pack_folder "$volumes/0"', volume, volume.node),
+          ...onMounted('pack_folder "$volume0"', volume),
         },
         verify: claimIsBound(volume),
       }),

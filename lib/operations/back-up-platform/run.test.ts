@@ -61,7 +61,7 @@ async function backUp(breaks = '') {
     read: async (_host, script, { onData }) => {
       const step = runbook.steps.find(({ keeps }) => keeps?.read === script);
       if (step) await onData(withSum(step.keeps?.of === 'mysql' ? dump : Buffer.alloc(100, 1)));
-      else await onData(script.includes('mounted_volumes)') ? volume : Buffer.from('{"items":[]}'));
+      else await onData(script.includes('volume_folder 0)') ? volume : Buffer.from('{"items":[]}'));
       return ended(breaks && script.includes(breaks) ? 2 : 0);
     },
   };
@@ -94,7 +94,7 @@ describe('platform backups', { timeout: 600_000 }, () => {
   test('count only when every part has arrived', async () => {
     await setTarget(planId, target);
     key = await recoveryKey(planId);
-    expect((await backUp('mounted_volumes)')).errors).toContainEqual(
+    expect((await backUp('volume_folder 0)')).errors).toContainEqual(
       expect.objectContaining({ part: 'transfer', exitCode: 2 }),
     );
     expect([await catalog(), await lastGoodBackup(planId)]).toEqual([[], null]);

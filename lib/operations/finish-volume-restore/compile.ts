@@ -18,7 +18,7 @@ export function compileVolumeFinish(order: VolumeOrder, rollback: boolean): Runb
     act: unused(volume),
     transfer: {
       kind: 'local',
-      ...onMounted('pack_folder "$volumes/1" | replace_folder "$volumes/0"', volume, volume.node, [copy]),
+      ...onMounted('pack_folder "$volume1" | replace_folder "$volume0"', volume, { more: [copy] }),
     },
     verify: claimIsBound(volume),
     estimateSeconds: 30,

@@ -29,6 +29,8 @@ const mysqlScript = (name: string, parameters: ScriptParameters = {}) =>
 const idsOf = (steps: Step[]) => steps.map(({ id }) => id);
 
 type Restore = { plan: Plan; backup: Manifest; host: string };
+/** `stopped`: what Rainbond's own data wait for. Nothing uses the applications' volumes yet. */
+type DataRestore = Restore & { stopped: string[] };
 type Draft = Omit<StepDraft, 'host' | 'observe' | 'needs' | 'phase'>;
 
 /** What loads a part of the backup. */
@@ -42,35 +44,47 @@ export function loadOf({ parts }: Manifest, part: string) {
 const secondsFor = ({ parts }: Manifest, part: string) => 5 + Math.round((parts[part]?.bytes ?? 0) / 50e6);
 
 /**
- * The plan's install, which proves the empty platform, followed by the backup: Rainbond stops, gets its databases and volumes, and starts
+ * The plan's install, followed by the backup: Rainbond stops, gets its databases and volumes, and starts
  * again. Applications are created last, when their volumes and images are there. The cluster gets new keys and a new etcd, because the old
  * ones would bring back the old nodes and volumes.
  */
 export function compilePlatformRestore(plan: Plan, install: Runbook, backup: Manifest): Runbook {
   const host = install.steps.find(({ action }) => action === 'verify-nodes')?.host ?? '';
   const restore = { plan, backup, host };
-  const steps = withRegistryLogin(restore, install.steps);
+  // On the empty platform it would only delay the applications, and prove nothing about the restored one.
+  const test = install.steps.find(({ action }) => action === 'rainbond-test-application');
+  const steps = withRegistryLogin(restore, test ? without(test, install.steps) : install.steps);
   let needs = idsOf(steps);
   const together = (added: Step[]) => {
     steps.push(...added.map((each) => ({ ...each, needs: [...needs, ...each.needs] })));
     if (added.length > 0) needs = idsOf(added);
   };
-  const then = (phase: string, draft: Draft) =>
-    together([step({ ...draft, host, phase, needs: [], observe: 'exit 1' })]);
+  const stepOf = (phase: string, draft: Draft) => step({ ...draft, host, phase, needs: [], observe: 'exit 1' });
+  const then = (phase: string, draft: Draft) => together([stepOf(phase, draft)]);
+  const repeated = (each: Step) => ({
+    ...each,
+    id: `${each.action}/restored`,
+    phase: 'restore-applications',
+    needs: [],
+  });
   const own = backup.volumes.filter(({ namespace }) => namespace === rainbondNamespace);
   const rainbond = plan.rainbond.kind !== 'none' && script('stop', { claims: own.map(({ claim }) => claim).join(' ') });
 
   then('restore-data', { ...objects(restore, 'namespaces', 'replace'), action: firstRestoreAction });
   then('restore-data', objects(restore, 'definitions', 'keep'));
-  if (rainbond)
-    then('restore-data', {
-      action: 'restore-stop-rainbond',
-      act: `${rainbond}\nstop_rainbond`,
-      verify: `${rainbond}\nrainbond_stopped`,
-      deadlineSeconds: { act: 1800 },
-      estimateSeconds: 40,
-    });
-  together([...databaseSteps(restore), ...fewAtOnce([...volumeSteps(restore), ...buildFolderSteps(restore)])]);
+  const stop = rainbond
+    ? [
+        stepOf('restore-data', {
+          action: 'restore-stop-rainbond',
+          act: `${rainbond}\nstop_rainbond`,
+          verify: `${rainbond}\nrainbond_stopped`,
+          deadlineSeconds: { act: 1800 },
+          estimateSeconds: 40,
+        }),
+      ]
+    : [];
+  const data = { ...restore, stopped: idsOf(stop) };
+  together([...stop, ...databaseSteps(data), ...fewAtOnce([...volumeSteps(data), ...buildFolderSteps(data)])]);
   if (rainbond)
     then('restore-applications', {
       action: 'restore-start-rainbond',
@@ -83,13 +97,9 @@ export function compilePlatformRestore(plan: Plan, install: Runbook, backup: Man
   then('restore-applications', objects(restore, 'extensions', 'keep'));
   // The restored database has the old cluster's address and certificates.
   for (const action of ['rainbond-register-region', 'rainbond-ready'])
-    together(
-      install.steps
-        .filter((each) => each.action === action)
-        .map((each) => ({ ...each, id: `${action}/restored`, phase: 'restore-applications', needs: [] })),
-    );
+    together(install.steps.filter((each) => each.action === action).map(repeated));
   const applications = script('applications', { label: awaitedLabel });
-  then('restore-applications', {
+  const awaited = stepOf('restore-applications', {
     action: 'restore-await-applications',
     act: `${applications}
 ${waitFor}
@@ -100,6 +110,7 @@ kubectl label deployments,statefulsets,daemonsets --all-namespaces -l ${awaitedL
     deadlineSeconds: { act: 960 },
     estimateSeconds: 30,
   });
+  together([awaited, ...(test ? [repeated(test)] : [])]);
   return runbookSchema.parse({
     ...install,
     kind: 'restore-platform',
@@ -107,6 +118,14 @@ kubectl label deployments,statefulsets,daemonsets --all-namespaces -l ${awaitedL
     steps,
   });
 }
+
+const without = (removed: Step, steps: Step[]): Step[] =>
+  steps
+    .filter((each) => each !== removed)
+    .map((each) => ({
+      ...each,
+      needs: [...new Set(each.needs.flatMap((id) => (id === removed.id ? removed.needs : id)))],
+    }));
 
 function objects({ plan, backup }: Restore, stage: ObjectStage, existing: 'replace' | 'keep'): Draft {
   const now = storageClassOf(plan)?.name ?? 'local-path';
@@ -130,7 +149,7 @@ function withRegistryLogin(restore: Restore, steps: Step[]): Step[] {
   });
 }
 
-function databaseSteps({ plan, backup, host }: Restore): Step[] {
+function databaseSteps({ plan, backup, host, stopped }: DataRestore): Step[] {
   const database = dumpedDatabase(plan);
   if (!database) return [];
   const part = snapshotParts.mysql;
@@ -153,7 +172,7 @@ function databaseSteps({ plan, backup, host }: Restore): Step[] {
         };
   return [
     step({
-      ...{ action: 'restore-databases', host, phase: 'restore-data', needs: [], observe: 'exit 1', ...scripts },
+      ...{ action: 'restore-databases', host, phase: 'restore-data', needs: stopped, observe: 'exit 1', ...scripts },
       transfer: { ...loadOf(backup, part), script: load },
       deadlineSeconds: { verify: 3600 },
       estimateSeconds: 15 + secondsFor(backup, part),
@@ -171,17 +190,18 @@ function newNodeOf({ plan, backup }: Restore, { node }: SavedVolume): string {
 }
 
 /** A static volume's data are outside the cluster, and may be newer than the backup. */
-function volumeSteps(restore: Restore): Step[] {
-  const { backup, host } = restore;
+function volumeSteps(restore: DataRestore): Step[] {
+  const { backup, host, stopped } = restore;
   return backup.volumes
     .filter((volume) => !volume.static)
     .map((volume, index) =>
       volumeStep(volume, index, {
-        ...{ action: 'restore-volume-data', host, phase: 'restore-data', needs: [], observe: 'exit 1' },
+        ...{ action: 'restore-volume-data', host, phase: 'restore-data', observe: 'exit 1' },
+        needs: volume.namespace === rainbondNamespace ? stopped : [],
         act: claimExists(volume),
         transfer: {
           ...loadOf(backup, volumePart(volume)),
-          ...onMounted('replace_folder "$volumes/0"', volume, newNodeOf(restore, volume)),
+          ...onMounted('replace_folder "$volume0"', volume, { node: newNodeOf(restore, volume) }),
         },
         verify: claimIsBound(volume),
         estimateSeconds: 10 + secondsFor(backup, volumePart(volume)),
@@ -190,13 +210,13 @@ function volumeSteps(restore: Restore): Step[] {
 }
 
 /** A build host gets its namesake's folder, or else another one's. What the install has put there stays. */
-function buildFolderSteps({ plan, backup }: Restore): Step[] {
+function buildFolderSteps({ plan, backup, stopped }: DataRestore): Step[] {
   const saved = Object.keys(backup.parts).filter((part) => part.startsWith('grdata_'));
   return hostsWithRole(plan, 'build').flatMap(({ name: host }, index) => {
     const part = saved.find((each) => each === buildFolderPart(host)) ?? saved[index % saved.length];
     if (!part) return [];
     return step({
-      ...{ action: 'restore-build-folder', host, phase: 'restore-data', needs: [], observe: 'exit 1' },
+      ...{ action: 'restore-build-folder', host, phase: 'restore-data', needs: stopped, observe: 'exit 1' },
       act: `mkdir -p ${buildFolder}`,
       transfer: { ...loadOf(backup, part), script: `${fileFunctions()}\nunpack_folder ${buildFolder}` },
       verify: `ls -d ${buildFolder}`,

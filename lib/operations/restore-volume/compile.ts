@@ -70,7 +70,7 @@ export function compileVolumeRestore(order: VolumeOrder, backup: Manifest): Runb
       act: `${keep}\ncreate_copy`,
       transfer: {
         kind: 'local',
-        ...onMounted('pack_folder "$volumes/0" | replace_folder "$volumes/1"', volume, node, [copy]),
+        ...onMounted('pack_folder "$volume0" | replace_folder "$volume1"', volume, { node, more: [copy] }),
       },
       verify: claimIsBound({ namespace, claim: copy }),
       estimateSeconds: 30,
@@ -78,7 +78,7 @@ export function compileVolumeRestore(order: VolumeOrder, backup: Manifest): Runb
     {
       action: 'restore-volume-load',
       act: `${unused(volume)}\n${keep}\nmark_complete`,
-      transfer: { ...load, ...onMounted('replace_folder "$volumes/0"', volume, node) },
+      transfer: { ...load, ...onMounted('replace_folder "$volume0"', volume, { node }) },
       verify: claimIsBound(volume),
       estimateSeconds: 30,
     },

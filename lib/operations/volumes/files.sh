@@ -1,12 +1,15 @@
 #!/bin/bash
 # Reads and writes the files of a volume as a tar stream, with the host's GNU tar.
 
-# The folder in which the pod with the UID $located has its volumes (mount.sh). A container can fake a folder, but not its cgroup.
-mounted_volumes() {
+# INDEX: the folder of a volume. $located is that folder, or the UID of the pod that mounts it (mount.sh).
+volume_folder() {
   local group
+  # Created if it is missing, as the kubelet would.
   # shellcheck disable=SC2154
+  if [[ $located == /* ]]; then mkdir -p "$located" && echo "$located"; return; fi
+  # A container can fake a folder, but not its cgroup.
   while IFS= read -r group; do
-    [ ! -d "${group%/cgroup}/root/volume/0" ] || { echo "${group%/cgroup}/root/volume"; return 0; }
+    [ ! -d "${group%/cgroup}/root/volume/$1" ] || { echo "${group%/cgroup}/root/volume/$1"; return 0; }
   done < <(grep -lsE "pod${located//-/[-_]}" /proc/[0-9]*/cgroup || true)
   echo 'The pod that mounts the volume no longer runs on this host' >&2
   return 1

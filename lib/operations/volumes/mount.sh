@@ -1,10 +1,10 @@
 #!/bin/bash
 # Mounts claims in a pod that only pauses, which works on every storage. `mount_claims` prints the pod's node and UID; the data are then read
-# and written on that node (files.sh).
+# and written on that node (files.sh). A volume that is a folder of one node needs no pod: then it prints that node and the folder.
 : "${namespace?of the claims}"
 : "${claims?with spaces between; the first is mounted at /volume/0}"
 : "${pod?its name}"
-: "${node?where it runs if no other pod uses the first claim; empty for any}"
+: "${node?where the first claim is provisioned if it has no volume yet; empty for any}"
 . lib/runbook/wait-for.sh
 
 users_of() { # CLAIM: `POD NODE` for each pod that uses it
@@ -51,17 +51,33 @@ pod_runs() {
   return 1
 }
 
-unmount_claims() { kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --timeout=90s > /dev/null; }
+unmount_claims() { kubectl -n "$namespace" delete pod "$pod" --ignore-not-found "$@" > /dev/null; } # OPTION…
+
+place_of() { # VOLUME: the nodes that it is tied to, each with a space after it, then `|` and its folder there
+  local nodes='{{if and (eq .operator "In") (eq .key "kubernetes.io/hostname" "metadata.name")}}{{range .values}}{{.}} {{end}}{{end}}'
+  kubectl get persistentvolume "$1" -o "go-template={{with .spec.nodeAffinity}}{{range .required.nodeSelectorTerms}}{{range .matchExpressions}}$nodes{{end}}{{range .matchFields}}$nodes{{end}}{{end}}{{end}}|{{with .spec.hostPath}}{{if eq (print .type) \"DirectoryOrCreate\"}}{{.path}}{{end}}{{end}}"
+}
 
 mount_claims() {
-  local image used
+  local image used volume place wanted=$node
+  # A ReadWriteOnce volume can be mounted again only on the same node.
+  used=$(users_of "${claims%% *}" | awk '$2 && !seen++ { print $2 }')
+  volume=$(kubectl -n "$namespace" get persistentvolumeclaim "${claims%% *}" -o 'jsonpath={.spec.volumeName}')
+  if [ -n "$volume" ]; then
+    # In a restore, the install may have bound the claim on another node than the old cluster had.
+    place=$(place_of "$volume")
+    wanted=''
+    if [[ $place =~ ^([^ |]+)\ \| ]]; then wanted=${BASH_REMATCH[1]}; fi
+    if [[ -n $wanted && $claims != *' '* && ${place#*|} =~ ^(/[A-Za-z0-9._-]+){2,}$ ]]; then
+      echo "${used:-$wanted} ${place#*|}"
+      return 0
+    fi
+  fi
   # Every node has the sandbox image, also without a registry.
   image=$(containerd config dump 2> /dev/null | sed -nE "s/^ *sandbox(_image)? = ['\"](.+)['\"]$/\2/p" | sed -n 1p) || image=''
   [ -n "$image" ] || image=$(kubeadm config images list --kubernetes-version "$(kubeadm version -o short)" | grep '/pause:')
-  # A ReadWriteOnce volume can be mounted again only on the same node.
-  used=$(users_of "${claims%% *}" | awk '$2 && !seen++ { print $2 }')
-  unmount_claims
-  pod_manifest "$image" "${used:-$node}" | kubectl -n "$namespace" create -f - > /dev/null
+  unmount_claims --timeout=90s
+  pod_manifest "$image" "${used:-$wanted}" | kubectl -n "$namespace" create -f - > /dev/null
   wait_for 600 "the volume of $namespace/${claims%% *}" pod_runs >&2
   kubectl -n "$namespace" get pod "$pod" -o 'jsonpath={.spec.nodeName} {.metadata.uid}'
 }

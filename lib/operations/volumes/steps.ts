@@ -17,8 +17,10 @@ export const buildFolderPart = (host: string): string => `grdata_${host}.tar`;
 
 export const fileFunctions = (): string => scriptFile('lib/operations/volumes/files.sh');
 
-/** @param more further claims of the namespace, from /volume/1 on */
-export function mountFunctions(volume: Claim, node = '', more: string[] = []): string {
+/** `node`: for a claim that has no volume yet. `more`: further claims of the namespace. */
+type Mount = { node?: string; more?: string[] };
+
+export function mountFunctions(volume: Claim, { node = '', more = [] }: Mount = {}): string {
   return scriptFile('lib/operations/volumes/mount.sh', {
     namespace: volume.namespace,
     claims: [volume.claim, ...more].join(' '),
@@ -27,13 +29,14 @@ export function mountFunctions(volume: Claim, node = '', more: string[] = []): s
   });
 }
 
-/** The scripts of a transfer that runs `command` on the node of the volumes, with their folders below `$volumes`. */
-export function onMounted(command: string, ...mount: Parameters<typeof mountFunctions>) {
-  const functions = mountFunctions(...mount);
+/** The scripts of a transfer that runs `command` on the node of the volumes, with their folders in `$volume0`, `$volume1` and so on. */
+export function onMounted(command: string, volume: Claim, mount: Mount = {}) {
+  const functions = mountFunctions(volume, mount);
+  const folders = [volume, ...(mount.more ?? [])].map((_claim, index) => `volume${index}=$(volume_folder ${index})`);
   return {
     locate: `${functions}\nmount_claims`,
-    script: `${fileFunctions()}\nvolumes=$(mounted_volumes)\n${command}`,
-    release: `${functions}\nunmount_claims`,
+    script: [fileFunctions(), ...folders, command].join('\n'),
+    release: `${functions}\nunmount_claims --wait=false`,
   };
 }
 

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { compile } from '@/lib/runbook/compile';
+import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
+import { sampleManifest } from '../back-up-platform/testing/samples';
+import { compilePlatformRestore } from './compile';
+
+const { plan, facts } = goldenInput('rainbond-three-hosts');
+const install = compile(plan, facts, goldenBundle('rainbond-three-hosts'));
+const { steps } = compilePlatformRestore(plan, install, sampleManifest(plan));
+const ids = steps.map(({ id }) => id);
+
+function before(id: string): string[] {
+  const found = new Set([id]);
+  for (const each of found) for (const need of steps[ids.indexOf(each)]?.needs ?? []) found.add(need);
+  return [...found];
+}
+
+test('every step needs only steps of the runbook', () => {
+  expect(steps.flatMap(({ needs }) => needs).filter((id) => !ids.includes(id))).toEqual([]);
+});
+
+test('Rainbond’s own data load while it is stopped, and it starts after all data', () => {
+  const own = ['restore-databases/node-1', 'restore-volume-data/volume-2', 'restore-build-folder/node-1'];
+  for (const id of own) expect(before(id)).toContain('restore-stop-rainbond/node-1');
+  expect(before('restore-start-rainbond/node-1')).toEqual(
+    expect.arrayContaining([...own, 'restore-volume-data/volume-1']),
+  );
+});
+
+test('the test application is deployed once, on the restored platform, and no application waits for it', () => {
+  const id = 'rainbond-test-application/restored';
+  expect(ids.filter((each) => each.startsWith('rainbond-test-application/'))).toEqual([id]);
+  expect(before(id)).toContain('restore-applications/node-1');
+  expect(before('restore-await-applications/node-1')).not.toContain(id);
+});

@@ -1,0 +1,38 @@
+import { spawnSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { mountFunctions } from './steps';
+
+/** kubectl's answers are canned. The scenarios disaster-recovery and disaster-recovery-three run its templates. */
+const commands = `containerd() { echo "sandbox = 'pause'"; }
+kubectl() {
+  case $* in
+    *'get pods'*) echo "$USERS" ;;
+    *'get persistentvolumeclaim'*) [ -z "$PLACE" ] || echo pvc-1 ;;
+    'get persistentvolume'*) echo "$PLACE" ;;
+    *create*) sed -nE 's/.*values: \\["(.*)"\\].*/\\1/p' >&2 ;;
+    *status.phase*) echo Running ;;
+    *metadata.uid*) echo pod ;;
+  esac
+}`;
+
+test.each([
+  ['an unbound claim is provisioned on the old node', '', '', [], 'pod', 'old'],
+  ['a folder of one node needs no pod', 'new |/opt/data/pvc-1_a_b', '', [], 'new /opt/data/pvc-1_a_b', ''],
+  ['a local volume is mounted on its own node, not the old one', 'new |', '', [], 'pod', 'new'],
+  ['so is a folder with a blank in its name', 'new |/opt/my data', '', [], 'pod', 'new'],
+  ['and a folder together with a second claim', 'new |/opt/data', '', ['copy'], 'pod', 'new'],
+  ['a shared folder is mounted on any node', '|/srv/shared/a', '', [], 'pod', ''],
+  ['the scheduler chooses among several nodes', 'a b |/srv/a', '', [], 'pod', ''],
+  ['a volume in use is mounted beside its pod', '|', 'data web-0 busy', [], 'pod', 'busy'],
+])('%s', (_title, PLACE, USERS, more, located, podNode) => {
+  const functions = mountFunctions({ namespace: 'shop', claim: 'data' }, { node: 'old', more });
+  const { status, stdout, stderr } = spawnSync(
+    'bash',
+    ['-Eeuo', 'pipefail', '-c', `${commands}\n${functions}\nmount_claims`],
+    {
+      env: { ...process.env, PLACE, USERS },
+      encoding: 'utf8',
+    },
+  );
+  expect([status, stdout.trim(), stderr.trim()]).toEqual([0, located, podNode]);
+});
