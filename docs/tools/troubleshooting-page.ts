@@ -80,7 +80,7 @@ const sections: Record<Language, Section[]> = {
     },
     {
       ...{ texts: ['fetch.cause', 'fetch.advice'], heading: '下载', columns: ['代码', '提示', '处理方法'] },
-      about: 'Slipway 从[官方源或镜像站](../install/mirrors.md)获取的文件、镜像和软件包。',
+      about: 'Slipway 从[官方源或镜像源](../install/mirrors.md)获取的文件、镜像和软件包。',
     },
     {
       ...{ texts: ['hosts.api'], heading: 'Kubernetes API', columns: ['代码', '提示'] },
