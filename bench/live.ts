@@ -24,6 +24,7 @@ import { freePort } from '@/lib/store/postgres/free-port';
 import { browserOptions } from './parts/browser';
 import { type CuttingProxy, cuttingProxy } from './parts/cutting-proxy';
 import { allLines, liveMark, liveRunbook, quietLines } from './parts/live-runbook';
+import { percentileMs } from './parts/statistics';
 import { cookieOf, delaysOfViewers } from './parts/viewers';
 
 /**
@@ -95,7 +96,7 @@ try {
     JSON.stringify({
       ...figures(seen),
       viewers,
-      viewers_p95_ms: percentileOf(viewed, 0.95),
+      viewers_p95_ms: percentileMs(viewed, 0.95),
       stored_per_s: await stored,
       server_mb: Math.round(serverMb),
       page_mb: Math.round(heap.usedSize / 2 ** 20),
@@ -193,14 +194,9 @@ async function untilStored(runId: string): Promise<number> {
   return Math.round(((allLines - before) / (Date.now() - begun)) * 1000);
 }
 
-function percentileOf(delays: number[], share: number): number {
-  const sorted = delays.toSorted((a, b) => a - b);
-  return Math.round(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN);
-}
-
 function figures(seen: Seen[]) {
   const percentile = (lines: Seen[], share: number) =>
-    percentileOf(
+    percentileMs(
       lines.map(({ delay }) => delay),
       share,
     );

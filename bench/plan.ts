@@ -8,6 +8,7 @@ import { createOwner, importPlan } from '../e2e/testing/journey';
 import { browserOptions } from './parts/browser';
 import { type Edit, editTime } from './parts/edit-times';
 import { largePlan } from './parts/large-plan';
+import { median } from './parts/statistics';
 
 /**
  * `./slipway bench plan`: how long the editor's answers take. In Node: what a plan of 10, 100 and 500 hosts survives, and all
@@ -38,7 +39,6 @@ function runbookTime(hosts: number): { seconds: number; mib: number } {
 function p95(times: number[]): number {
   return times.toSorted((a, b) => a - b)[Math.ceil(times.length * 0.95) - 1] ?? Number.NaN;
 }
-const median = (times: number[]) => times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? Number.NaN;
 
 async function addressOf(page: Page, origin: string, hosts: number): Promise<string> {
   await importPlan(page, origin, planToYaml(largePlan(hosts)));

@@ -9,6 +9,7 @@ import { samplePlan } from '@/lib/plan/samples';
 import { hostSchema, type Plan } from '@/lib/plan/schema';
 import { ansibleOn, ansibleVersion } from './parts/ansible';
 import { leftOut, type Order, type Round, type Target } from './parts/preflight-console';
+import { median } from './parts/statistics';
 
 /**
  * `./slipway bench preflight`: 50 targets with the whole catalogue less fio, and once more without what is tried between hosts, against
@@ -150,10 +151,6 @@ function targetCpuSeconds(): number {
 else while read -r key us; do [ "$key" != usage_usec ] || echo "\${us}000"; done < /sys/fs/cgroup/cpu.stat; fi 2>/dev/null`;
   const used = names.map((name) => Number(execFileSync('lab/lab', ['ssh', name, script], { encoding: 'utf8' })));
   return used.reduce((sum, ns) => sum + ns, 0) / 1e9;
-}
-
-function median(numbers: number[]): number {
-  return numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? Number.NaN;
 }
 
 function rounded(number: number): number {

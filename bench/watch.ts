@@ -8,6 +8,7 @@ import { createOwner } from '@/e2e/testing/journey';
 import { fakeNode, paths } from '@/lib/cluster/testing';
 import { browserOptions } from './parts/browser';
 import { cpuSecondsOf } from './parts/process-tree';
+import { median } from './parts/statistics';
 import { cookieOf } from './parts/viewers';
 
 /**
@@ -70,10 +71,6 @@ try {
   await browser.close();
   await running.stop();
   await fake.close();
-}
-
-function median(values: number[]): number {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 }
 
 /** Percent of one core, and the median of the resident memory. */
