@@ -61,9 +61,9 @@ const Card = styled('div')({
     gap: 6,
     fontSize: 'var(--smallest)',
     color: 'var(--ink2)',
-    whiteSpace: 'nowrap',
+    lineHeight: '13px',
   },
-  '& .footer > span': { overflow: 'hidden', textOverflow: 'ellipsis' },
+  '& .footer > span': { overflow: 'hidden', display: '-webkit-box', WebkitBoxOrient: 'vertical', WebkitLineClamp: 2 },
 });
 
 const Facts = styled('div')({
