@@ -258,3 +258,15 @@ for (const language of ['en', 'zh'] as const)
       const { violations } = await axeOn(page).analyze();
       expect(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))).toEqual([]);
     });
+
+test('the top bar follows a run that ends while its page is open', async () => {
+  await page.goto('about:blank');
+  await page.context().addCookies([{ name: 'slipway-language', value: 'en', url: running.url }]);
+  await database.query(`UPDATE run SET state = 'running', finished_at = NULL WHERE id = $1`, [runId]);
+  await open();
+  const mark = page.getByRole('navigation', { name: 'Stages of this plan' }).locator('svg');
+  await expect(mark).not.toHaveAttribute('style', /--ok/);
+  await database.query(`UPDATE run SET state = 'succeeded', finished_at = now() WHERE id = $1`, [runId]);
+  await show(rainbondView());
+  await expect(mark).toHaveAttribute('style', /--ok/);
+});

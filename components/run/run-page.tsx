@@ -1,6 +1,7 @@
 'use client';
 import { styled } from '@mui/material/styles';
-import { type ReactNode, useCallback, useMemo, useState } from 'react';
+import { useRouter } from 'next/navigation';
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { AcceptedRisks } from '@/components/run/accepted-risks';
 import { ConnectionBar } from '@/components/run/connection-bar';
 import { DownloadsNow, useDownloads } from '@/components/run/downloads-now';
@@ -66,6 +67,12 @@ export function RunPage({
   const [refused, setRefused] = useState<Refusal | null>(null);
   const { address, change } = useLogAddress();
   const over = view.finishedAt !== null;
+  const router = useRouter();
+  const renderedOver = initialView.finishedAt !== null;
+  // The top bar shows the run's state as the server rendered it.
+  useEffect(() => {
+    if (over !== renderedOver) router.refresh();
+  }, [over, renderedOver, router]);
   const now = useNow(serverNow, !over || connection.kind === 'reconnecting');
   // A run that is over stands at its end, whenever it is looked at.
   const at = view.finishedAt ?? now;
