@@ -1,13 +1,17 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { labWanted } from '@/lib/hosts/testing/lab-target';
-import { closeLab, labContext, outcomeOnLab } from '../../testing/lab';
+import { gatherFacts } from '@/lib/hosts/gather-facts';
+import { labHostName, labWanted } from '@/lib/hosts/testing/lab-target';
+import { closeLab, labContext, onLab, outcomeOnLab } from '../../testing/lab';
 import { systemChecks } from './index';
 
 describe.runIf(labWanted)('a lab host', { timeout: 120_000 }, () => {
   afterAll(closeLab);
 
   test('every check of the group understands what a bare host prints', async () => {
-    const context = labContext();
+    const context = {
+      ...labContext(),
+      facts: { [labHostName()]: await gatherFacts(await onLab(), { now: Date.now }) },
+    };
     for (const check of systemChecks) {
       if (check.kind !== 'host') continue;
       const outcome = await outcomeOnLab(check, context);

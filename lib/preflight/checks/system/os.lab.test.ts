@@ -10,7 +10,7 @@ describe.runIf(labWanted && supported && systemd && kernel)('a lab host', { time
   if (!supported || !systemd || !kernel) return;
   afterAll(closeLab);
 
-  test('os.supported: Debian 12 passes, a distribution that calls itself something else blocks', async () => {
+  test('os.supported: Debian 12 passes, an unknown distribution with apt warns', async () => {
     expect(await outcomeOnLab(supported)).toMatchObject({ state: 'passed' });
     const outcome = await during(
       [
@@ -19,7 +19,7 @@ describe.runIf(labWanted && supported && systemd && kernel)('a lab host', { time
       ],
       () => outcomeOnLab(supported),
     );
-    expect(outcome).toMatchObject({ severity: 'block', values: { found: 'Slackware 15.0', problem: 'family' } });
+    expect(outcome).toMatchObject({ severity: 'warn', values: { found: 'Slackware 15.0', problem: 'version' } });
   });
 
   test('os.systemd: systemd passes, faked reading: without systemctl it blocks', async () => {

@@ -43,7 +43,7 @@ describe.runIf(labWanted)('on lab hosts', { timeout: 120_000 }, () => {
     const before = await labSh('ss -Hlntu | sort; ip -o link; ls -A /run /tmp', first);
     const { outcomes } = await run();
     expect(outcomes.filter(({ outcome }) => outcome.state !== 'passed')).toEqual([]);
-    expect(outcomes).toHaveLength(9 * labHosts().length);
+    expect(outcomes).toHaveLength(11 * labHosts().length);
     expect(await labSh('ss -Hlntu | sort; ip -o link; ls -A /run /tmp', first)).toBe(before);
     expect(await labSh('pgrep -c slipway-probe || true', first)).toBe('0\n');
   });
