@@ -93,7 +93,9 @@ make_vm_disk() { # NODE VM-BASE
     > "$h/root/etc/tmpfiles.d/lab.conf"
   [ -z "${imported:-}" ] || cp -al "$imported"/* "$h/root/var/lib/"
   # At its first boot the machine would take minutes to label its files.
-  [ ! -f "$h/root/etc/selinux/config" ] || chroot "$h/root" setfiles -F /etc/selinux/default/contexts/files/file_contexts / || die "cannot label the files of $1"
+  [ ! -f "$h/root/etc/selinux/config" ] ||
+    unshare --mount chroot "$h/root" sh -c 'mount -t proc proc /proc && setfiles -m -F -e /proc /etc/selinux/default/contexts/files/file_contexts /' \
+      > "$cache/vm.log" 2>&1 || die "see $cache/vm.log"
   truncate -s 100G "$h/empty-disk"
   mke2fs -q -t ext4 -T largefile -N 400000 -d "$h/root" "$h/disk.new" 80G > /dev/null
   rm -rf "${h:?}"/root/{usr,var/lib/containerd}
