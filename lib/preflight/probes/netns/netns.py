@@ -40,9 +40,9 @@ def make(end, *addresses):
     # by itself: older programs stay in the namespace that they have made
     ip(['netns add ' + name])
     routes = [f'route replace {address}/32 dev {cable}' for address in addresses]
-    ip([f'link add {cable} type veth peer name eth0 netns {name}', f'link set {cable} up', *routes])
-    with open(f'/sys/class/net/{cable}/address') as file:
-        mac = file.read().strip()
+    # udev replaces a random address a moment later, but keeps one that was set.
+    mac = ':'.join(f'{byte:02x}' for byte in b'\x02' + os.urandom(5))
+    ip([f'link add {cable} address {mac} type veth peer name eth0 netns {name}', f'link set {cable} up', *routes])
     ip(
         [
             'link set lo up',
