@@ -29,15 +29,19 @@ rules() { # PROGRAM HOOK INTERFACE-OPTION OWN-PORT-OPTION
 
 # Keepalived announces its addresses by ARP, which passes iptables. A dead host announces nothing and doesn't hand over.
 silence_keepalived() {
-  local address
+  local address main
   if [ -z "$addresses" ] || ! systemctl is-active --quiet keepalived; then return 0; fi
   touch $restart_keepalived
-  systemctl kill --signal=KILL keepalived
-  # With cgroup v1, systemd can miss that the killed processes are gone, and waits 90 s.
-  systemctl stop --no-block keepalived || return 1
+  systemctl kill --signal=STOP keepalived
   for address in $addresses; do
     ip -4 -o address | awk -v address="$address/" 'index($4, address) == 1 { print "address delete", $4, "dev", $2 }' | ip -batch - || return 1
   done
+  # The main process ends last. Otherwise systemd with cgroup v1 can miss that the others are gone, and delays the next start by 90 s.
+  main=$(systemctl show -p MainPID keepalived)
+  (set +f; grep -ls '/keepalived\.service$' /proc/[0-9]*/cgroup) | cut -d/ -f3 | grep -vx "${main#*=}" | xargs -r kill -KILL
+  sleep 1
+  systemctl kill --signal=KILL keepalived
+  systemctl stop --no-block keepalived
 }
 
 cut_off() {
@@ -67,7 +71,7 @@ undo() {
       } 2> /dev/null
     done
   done
-  if [ -e $restart_keepalived ]; then systemctl start --no-block keepalived && rm -f $restart_keepalived || left=1; fi
+  if [ -e $restart_keepalived ]; then systemctl restart --no-block keepalived && rm -f $restart_keepalived || left=1; fi
   [ $left = 0 ] || return 1
   systemctl stop --no-block slipway-drill-undo.timer 2> /dev/null || true
 }
