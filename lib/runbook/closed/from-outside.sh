@@ -24,7 +24,8 @@ remove
 outside=(ip netns exec slipway-test)
 if [ -n "$network" ]; then
   ip netns add slipway-test
-  ip link add slipway-test type veth peer name outside netns slipway-test
+  # udev would replace a random MAC address after the other end has learned it.
+  ip link add slipway-test address 02:73:6c:69:70:01 type veth peer name outside netns slipway-test
   ip address add "$network.1/30" dev slipway-test
   ip link set slipway-test up
   "${outside[@]}" ip address add "$network.2/30" dev outside
