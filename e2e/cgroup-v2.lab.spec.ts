@@ -27,6 +27,7 @@ sed -i 's/^SELINUX=.*/SELINUX=Enforcing /' /etc/selinux/config
 printf 'blacklist %s\\n' overlay br_netfilter > /etc/modprobe.d/site.conf
 fallocate -l 64M /swapfile; chmod 600 /swapfile; mkswap -q /swapfile; swapon /swapfile
 printf '#!/bin/sh\\nswapon /swapfile\\n' > /etc/rc.local; chmod +x /etc/rc.local
+mv /boot/config-* /root/
 setenforce 1`;
 
 const application = `apiVersion: v1
@@ -66,7 +67,7 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(() => lab.end(platform?.running, page));
 
-test('preflight finds the swap, and its fix runs while SELinux enforces', async () => {
+test('preflight names what would fail, and a fix runs while SELinux enforces', async () => {
   const { facts, running } = platform;
   expect(await onHost('stat -fc %T /sys/fs/cgroup; getenforce')).toBe('cgroup2fs\nEnforcing');
   const draft = newPlan('machine', 'one-host');
@@ -82,11 +83,13 @@ test('preflight finds the swap, and its fix runs while SELinux enforces', async 
   await openStep(page, 'Kubernetes');
   await takeBundledKubernetes(page);
   await saved(page);
-  expect(await blockingChecks(page)).toEqual(['swap.off']);
+  expect(await blockingChecks(page)).toEqual(['os.config', 'swap.off']);
+  await onHost('mv /root/config-* /boot/');
 
   await page.goto(`${plan}/install`);
   const swap = page.getByRole('listitem').filter({ hasText: 'Swap is on' });
   await expect(swap).toBeVisible();
+  await expect(page.locator('.react-flow__node').first()).toBeVisible();
   await picture(page, 'lab-machine-summary');
   await swap.getByRole('link', { name: 'Fix…' }).click();
   await page.getByRole('button', { name: /^Fix on / }).click();

@@ -22,6 +22,7 @@ vm_base() {
     mkdir -p "$t/root/usr/lib/modules"
     mv "$t/parts/lib/modules/$version" "$t/root/usr/lib/modules/"
     mv "$t/parts/boot/vmlinuz-$version" "$t/kernel"
+    install -D "$t/parts/boot/config-$version" "$t/root/boot/config-$version"
     # Containers prove that the product installs these; here it would take minutes.
     cp -r "$packages" "$t/root/packages"
     printf '#!/bin/sh\nexit 101\n' > "$t/root/usr/sbin/policy-rc.d"

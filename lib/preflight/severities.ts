@@ -8,7 +8,7 @@ const table: readonly [readonly Grade[], string][] = [
   [
     ['block'],
     `ssh.forwarding ssh.reach ssh.hostkey ssh.auth host.shell host.linux sudo.ok host.lock
-    os.systemd disk.xfs.ftype block.empty swap.off cgroup.controllers
+    os.systemd os.config disk.xfs.ftype block.empty swap.off cgroup.controllers
     mod.overlay mod.br_netfilter mod.nf_conntrack mod.netfilter mod.vxlan mod.ip_vs mod.iscsi_tcp mod.ceph
     leftover.k8s leftover.kubelet leftover.etcd leftover.cni leftover.rke2 leftover.k3s etc-hosts.valid etc-hosts.registry mac.unique
     nic.ip route.default net.matrix port.pair ip.collision net.mtu netns.podsvc vip.free vip.vrid vip.vrrp

@@ -10,17 +10,25 @@ const firstMinor = 35;
  * Whether cgroup v1 stops an install: from 1.35 on kubelet doesn't start there unless `failCgroupV1: false` says so, and kubeadm refuses it
  * all the same unless its SystemVerification is skipped, at init and at each join.
  */
-export function refusesCgroupV1({ hosts, kubernetes }: Plan): boolean {
+export function refusesCgroupV1(plan: Plan): boolean {
+  const { kubernetes } = plan;
   const minor = kubernetesMinor(kubernetes.version);
   if (minor === null || minor < firstMinor) return false;
-  const { kubeadm } = kubernetes.overrides;
+  const { failCgroupV1 } = overriddenKubelet(kubernetes.overrides.kubeadm);
+  if (kubernetes.allowCgroupV1) return failCgroupV1 === true;
+  return !skipsSystemVerification(plan) || failCgroupV1 !== false;
+}
+
+/** Whether kubeadm skips that check at init and at each join. */
+export function skipsSystemVerification({ hosts, kubernetes }: Plan): boolean {
+  if (kubernetes.allowCgroupV1) return true;
   const kinds =
     hosts.length > 1 ? (['InitConfiguration', 'JoinConfiguration'] as const) : (['InitConfiguration'] as const);
-  if (kubernetes.allowCgroupV1) return overriddenKubelet(kubeadm).failCgroupV1 === true;
-  const skipped = kinds.every((kind) =>
-    ignoredPreflightErrors(kubeadm, kind).some((name) => name === 'systemverification' || name === 'all'),
+  return kinds.every((kind) =>
+    ignoredPreflightErrors(kubernetes.overrides.kubeadm, kind).some(
+      (name) => name === 'systemverification' || name === 'all',
+    ),
   );
-  return !skipped || overriddenKubelet(kubeadm).failCgroupV1 !== false;
 }
 
 /** kubeadm's checks that the switch for cgroup v1 skips. Preflight makes the same ones: kernel, modules and controllers. */

@@ -4,8 +4,8 @@ import type { Plan } from '@/lib/plan/schema';
 import { contextOf, judged, testUnreadable } from '../testing';
 import { osChecks } from './os';
 
-const [supported, systemd, kernel] = osChecks;
-if (!supported || !systemd || !kernel) throw new Error('three checks are expected');
+const [supported, systemd, kernel, config] = osChecks;
+if (!supported || !systemd || !kernel || !config) throw new Error('four checks are expected');
 
 const release = (id: string, version: string, pretty: string, like = '') =>
   `NAME="${pretty}"\nID=${id}\n${like ? `ID_LIKE="${like}"\n` : ''}VERSION_ID="${version}"\nPRETTY_NAME="${pretty}"\n`;
@@ -98,4 +98,17 @@ test('os.kernel: kube-proxy in nftables mode wants 5.13', () => {
   expect(judged(kernel, '5.13.0', context)).toMatchObject({ state: 'passed' });
 });
 
-for (const check of [supported, systemd, kernel]) testUnreadable(check);
+test('os.config: a missing kernel configuration blocks, unless kubeadm skips its check', () => {
+  expect(judged(config, 'present /proc/config.gz\n')).toMatchObject({ state: 'passed' });
+  expect(judged(config, 'missing /boot/config-6.1.0\n')).toMatchObject({
+    severity: 'block',
+    values: { path: '/boot/config-6.1.0' },
+  });
+  const applies = (allowCgroupV1: boolean) => {
+    const plan = samplePlan(({ kubernetes }) => Object.assign(kubernetes, { allowCgroupV1 }));
+    return plan.hosts.some((host) => config.appliesTo(contextOf({ plan }), host));
+  };
+  expect([applies(false), applies(true)]).toEqual([true, false]);
+});
+
+for (const check of osChecks) testUnreadable(check);

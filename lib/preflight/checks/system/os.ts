@@ -1,8 +1,10 @@
 import { osOfRelease } from '@/lib/hosts/os-release';
+import { skipsSystemVerification } from '@/lib/plan/hosts/cgroup-need';
 import { judgeKernel } from '@/lib/plan/hosts/kernel-needs';
 import { judgeOs } from '@/lib/plan/hosts/os-family';
 import { finding, outcomeOf, passed, unreadable } from '../../check';
-import { everyHost } from '../applies';
+import { checkScript } from '../../host-script';
+import { everyHost, runsKubernetes } from '../applies';
 import { linesOf } from '../lines';
 import { hostCheck } from './host-check';
 
@@ -52,4 +54,17 @@ const kernel = hostCheck({
   },
 });
 
-export const osChecks = [supported, systemd, kernel];
+const kernelConfig = hostCheck({
+  id: 'os.config',
+  source: 'kubeadm preflight SystemVerification',
+  appliesTo: (context, host) => runsKubernetes(context, host) && !skipsSystemVerification(context.plan),
+  byHand: () => 'ls /proc/config.gz "/boot/config-$(uname -r)"',
+  script: () => checkScript('system/os.config.sh'),
+  judge: (reading) => {
+    const [, state, path] = /^(present|missing) (\/\S+)$/m.exec(reading.stdout) ?? [];
+    if (!state || !path) return unreadable(reading);
+    return state === 'present' ? passed({ state, path }) : finding('block', { state, path });
+  },
+});
+
+export const osChecks = [supported, systemd, kernel, kernelConfig];
