@@ -127,6 +127,15 @@ test('a check without an answer is a warning, not a pass', () => {
   expect(ids(preflightFindings(plan, stopped, checks))).toEqual([['preflight.incomplete', 'warn']]);
 });
 
+test.each([
+  ['nic.speed', 'unsupported', 'info'],
+  ['nic.speed', 'deadline', 'warn'],
+  ['port.pair', 'unsupported', 'warn'],
+] as const)('%s that was not run (%s) makes the preflight incomplete with severity %s', (id, reason, severity) => {
+  const report = reportOf([{ check: id, host: first, state: 'not-run', reason, values: {}, at: 5 }]);
+  expect(ids(preflightFindings(plan, report, checks))).toEqual([['preflight.incomplete', severity]]);
+});
+
 test('what a check that is new since then would have looked at is open', () => {
   const report = reportOf([]);
   const later = [...checks, check('new.one')];

@@ -10,7 +10,12 @@ import { planChanges } from './plan-changes';
 import { planSha256 } from './plan-sha256';
 import { squaresOf } from './planned-cells';
 import type { Report, Result } from './result';
+import { canBlock } from './severities';
 import { isAnswered, standingBlocks } from './standing-blocks';
+
+/** Such as the link speed, which no virtio card reports. It could never block, and a rerun wouldn't answer it. */
+const isUnavailableAdvice = (result: Result) =>
+  result.state === 'not-run' && result.reason === 'unsupported' && !canBlock(result.check);
 
 /** Days after which a preflight is worth running again: disks fill and clocks drift in a day; in a week people have worked on the hosts. */
 const oldDays = { info: 1, warn: 7 };
@@ -59,19 +64,20 @@ export function preflightFindings(
     ? standing().filter(({ check, host }) => !answered.has(`${check} ${host}`))
     : [];
   const found = findingsOfResults(plan, [...report.results, ...carried], checks);
-  const open = report.results.filter((result) => !isAnswered(result)).length;
+  const open = report.results.filter((result) => !isAnswered(result));
   // What a check that is new since then would have looked at.
   const has = new Set(report.results.map(({ check, host }) => `${check} ${host}`));
   const squares = squaresOf(checks, { plan, facts: {}, bundle: null });
   const missing = squares.filter(({ check, host }) => !has.has(`${check} ${host}`)).length;
-  if (report.state !== 'finished' || open + missing > 0)
-    found.push(
-      about('preflight.incomplete', {
-        count: open + missing,
+  if (report.state !== 'finished' || open.length + missing > 0)
+    found.push({
+      ...about('preflight.incomplete', {
+        count: open.length + missing,
         of: report.results.length + missing,
         state: report.state,
       }),
-    );
+      ...(report.state === 'finished' && missing === 0 && open.every(isUnavailableAdvice) && { severity: 'info' }),
+    });
   const days = Math.floor((now - (report.finishedAt ?? now)) / dayMs);
   if (days >= oldDays.info)
     found.push({ ...about('preflight.old', { days }), severity: days >= oldDays.warn ? 'warn' : 'info' });
