@@ -6,6 +6,14 @@
 
 . lib/runbook/kubernetes/original-state.sh
 record_original
+# First, because a policy can deny what follows: hostnamectl then waits 25 s.
+if [ "$relax_selinux" = yes ]; then
+  if selinux_enforces; then
+    echo 'SELinux permissive'
+    setenforce 0
+  fi
+  ! selinux_enforces_at_boot || replace_selinux_mode enforcing permissive -i --follow-symlinks /etc/selinux/config
+fi
 echo 'Kernel modules'
 # tolerant: they may be built in; what counts is checked at the end
 for module in overlay br_netfilter nf_conntrack vxlan; do modprobe "$module" 2>/dev/null || echo "$module: not loaded as a module"; done
@@ -37,10 +45,3 @@ kept=$(sed '/^# slipway begin$/,/^# slipway end$/d' /etc/hosts)
 { printf '%s\n' "$kept"; cat "$hosts_block"; } > /var/lib/slipway/hosts.new
 cat /var/lib/slipway/hosts.new > /etc/hosts
 rm -f /var/lib/slipway/hosts.new
-if [ "$relax_selinux" = yes ]; then
-  if selinux_enforces; then
-    echo 'SELinux permissive'
-    setenforce 0
-  fi
-  ! selinux_enforces_at_boot || replace_selinux_mode enforcing permissive -i --follow-symlinks /etc/selinux/config
-fi
