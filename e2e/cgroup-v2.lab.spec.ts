@@ -18,7 +18,7 @@ import { blockingChecks } from './testing/preflight';
 import { bundledImage } from './testing/rainbond';
 import { endsWell } from './testing/run-log';
 
-/** What no container can show: Debian's own kernel with cgroup v2, modules, SELinux, swap and a disk. The plan has none of the lab's overrides. */
+/** What no container can show: Debian's own kernel with cgroup v2, modules, SELinux, swap and a disk. */
 test.describe.configure({ mode: 'serial', timeout: 40 * 60_000 });
 test.skip(!process.env.LAB_VM_PACKAGES, 'runs as a scenario: see e2e/scenarios.ts');
 
@@ -29,6 +29,20 @@ fallocate -l 64M /swapfile; chmod 600 /swapfile; mkswap -q /swapfile; swapon /sw
 printf '#!/bin/sh\\nswapon /swapfile\\n' > /etc/rc.local; chmod +x /etc/rc.local
 mv /boot/config-* /root/
 setenforce 1`;
+
+/** These only make the control plane fit one emulated processor. kubeadm's checks, the kubelet and containerd keep Slipway's defaults. */
+const smallRequests = `for patch in /etc/lab/patches/*.yaml; do
+  printf '    %s\\n' 'resources: {requests: {cpu: 100m}}' 'livenessProbe: {periodSeconds: 60}' >> "$patch"
+done`;
+const overrides = `apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+patches: {directory: /etc/lab/patches}
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+controllerManager: {extraArgs: [{name: leader-elect, value: 'false'}]}
+scheduler: {extraArgs: [{name: leader-elect, value: 'false'}]}
+`;
 
 const application = `apiVersion: v1
 kind: Pod
@@ -61,7 +75,7 @@ test.beforeAll(async ({ browser }) => {
   await lab.run('bundle', 'standin');
   await lab.run('down');
   await lab.run('vm', 'node1');
-  await onHost(siteSettings);
+  await onHost(`${smallRequests}\n${siteSettings}`);
   platform = await newSlipway(browser, await lab.facts(1));
   ({ page } = platform);
 });
@@ -71,6 +85,7 @@ test('preflight names what would fail, and a fix runs while SELinux enforces', a
   const { facts, running } = platform;
   expect(await onHost('stat -fc %T /sys/fs/cgroup; getenforce')).toBe('cgroup2fs\nEnforcing');
   const draft = newPlan('machine', 'one-host');
+  draft.kubernetes.overrides.kubeadm = overrides;
   const hosts = draft.hosts.map((host) => ({ ...host, address: facts.hosts[0]?.address ?? '', dataDisk: '/dev/vdb' }));
   await importPlan(
     page,
@@ -95,14 +110,19 @@ test('preflight names what would fail, and a fix runs while SELinux enforces', a
   await page.getByRole('button', { name: /^Fix on / }).click();
   await page.waitForURL(/\/install$/);
   await expect.poll(() => onHost('swapon --show; getenforce'), slowly).toBe('Enforcing');
+  await expect(swap).toHaveCount(0, slowly);
 });
 
 test('it installs once the disk is confirmed, and a pod gets its memory limit', async () => {
-  const risk = page.getByRole('listitem').filter({ hasText: 'can be accepted' }).filter({ hasText: '/dev/vdb' });
-  await risk.getByRole('button', { expanded: false }).click({ timeout: slowly.timeout });
-  await page.getByRole('button', { name: 'Accept with a reason' }).click();
-  await page.getByLabel('Reason for accepting').fill('The disk is new');
-  await page.getByRole('button', { name: 'Accept', exact: true }).click();
+  for (const title of ['/dev/vdb on node-1 will be formatted', 'Too few CPUs']) {
+    await expect(page.getByText(/^Preflight: \d+ of \d+ checks passed/)).toBeVisible(slowly);
+    const risk = page.getByRole('listitem').filter({ hasText: 'can be accepted' }).filter({ hasText: title });
+    await risk.getByRole('button', { expanded: false }).click();
+    await risk.getByRole('button', { name: 'Accept with a reason' }).click();
+    await page.getByLabel('Reason for accepting').fill('An emulated machine with a new disk');
+    await page.getByRole('button', { name: 'Accept', exact: true }).click();
+    await expect(risk).toHaveCount(0);
+  }
   await install(page);
   await endsWell(page, page.getByText(/^Kubernetes is running on/), 30 * 60_000);
   await lab.apply('node1', application);

@@ -164,7 +164,7 @@ export const scenarios: Scenario[] = [
     about:
       'a virtual machine with cgroup v2, enforcing SELinux, swap and an empty data disk: preflight, install, reboot, reset',
     command: spec('cgroup-v2'),
-    env: { LAB_VM_PACKAGES: 'udev selinux-policy-default', LAB_VM_CPUS: '2' },
+    env: { LAB_VM_PACKAGES: 'udev selinux-policy-default' },
     minutes: 20,
     paths: ['lib/runbook/kubernetes/{selinux,kernel-unit}.sh', 'lab/parts/vm.sh'],
   },

@@ -104,7 +104,6 @@ make_vm_disk() { # NODE VM-BASE
 }
 
 # At random addresses each program would be translated anew at each start, and two processors would mostly wait for each other.
-# With a thread for each processor, the kernel locked up at one of two boots.
 boot_vm() {
   local n=$1 h=$dir/hosts/$1 vm d security=
   vm=$(cat "$h/vm")
@@ -114,7 +113,7 @@ boot_vm() {
   ip link set "$(cable "$n")" master "$br" up
   (
     for d in /proc/"$BASHPID"/fd/*; do [ "${d##*/}" -le 2 ] || eval "exec ${d##*/}>&-"; done
-    exec setsid qemu-system-x86_64 -name "$(machine "$n")" -machine q35 -accel tcg,thread=single,tb-size=1024 -cpu Westmere -smp "${LAB_VM_CPUS:-1}" -m 8448 -nodefaults -display none -serial stdio \
+    exec setsid qemu-system-x86_64 -name "$(machine "$n")" -machine q35 -accel tcg,tb-size=1024 -cpu Westmere -smp 1 -m 8448 -nodefaults -display none -serial stdio \
       -kernel "$vm/kernel" -initrd "$vm/initrd" -uuid "$(sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/' "$h/root/etc/machine-id")" \
       -append "console=ttyS0 quiet net.ifnames=0 $security mitigations=off nokaslr norandmaps init_on_alloc=0 systemd.getty_auto=no lab_address=$(address "$n") lab_gateway=$net.1" \
       -drive "file=$h/disk,format=raw,if=virtio,cache=unsafe" -drive "file=$h/empty-disk,format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
