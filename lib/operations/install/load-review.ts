@@ -85,7 +85,8 @@ export async function loadReview(planId: string, unsaved?: Plan): Promise<Review
     sha256: '',
     refused: null,
   };
-  if (blocking(own).length > 0) return none;
+  // A check replaces the rule about the same thing, so accepting the check's risk is enough.
+  if (blocking(own).length > 0 && blocking(findings).length > 0) return none;
   const list = wantedArtifacts(plan, facts);
   const found = list && (await knownArtifacts(plan, list));
   const artifacts = list && { found };
