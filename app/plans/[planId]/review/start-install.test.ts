@@ -186,3 +186,25 @@ test('what can’t work is not accepted', async () => {
   const answer = await acceptFindings({ planId, findings: shown, reason: 'We know.' });
   expect(answer).toMatchObject({ ok: false, error: { code: 'finding-blocks' } });
 });
+
+test('accepting a check’s risk is enough where it replaces a rule of the plan', async () => {
+  const plan = samplePlan();
+  const planId = await stored(plan);
+  const [host] = plan.hosts;
+  const facts = sampleFactsOf(plan)['node-1'];
+  if (!host || !facts) throw new Error('the plan has no node-1');
+  await saveFacts(placeOfHost(host), { ...facts, cpus: 1 });
+  const blockers = async () => blocking((await loadReview(planId)).findings).map(({ id }) => id);
+  expect(await blockers()).toEqual(['plan.host.cpu']);
+  const results: Result[] = [
+    { check: 'cpu.min', host: 'node-1', state: 'finding', severity: 'block', risk: true, values: {}, at: 1, tookMs: 1 },
+  ];
+  const report = sampleReport(['node-1'], [], { planId, planSha256: planSha256(plan), state: 'finished', results });
+  await database.db.preflight.create({
+    data: { id: planId, planId, state: 'finished', report, heartbeatAt: new Date() },
+  });
+  expect(await blockers()).toEqual(['cpu.min']);
+  await acceptFindings({ planId, findings: [{ id: 'cpu.min', hosts: ['node-1'], path: '' }], reason: 'A trial.' });
+  expect(await blockers()).toEqual([]);
+  expect((await loadReview(planId)).sha256).toMatch(/^[0-9a-f]{64}$/);
+});
