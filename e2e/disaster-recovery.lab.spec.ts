@@ -135,7 +135,13 @@ test('the application answers at its name with the same bytes, from an image tha
   await answers(word);
   expect(await volumeListing(facts)).toBe(files);
   const events = await lab.kubectl(firstNode(facts), 'get events --field-selector reason=Pulled');
-  expect(events).toContain('Successfully pulled image "goodrain.me/slipway-proof/server:shop"');
+  // The real builder copies the image to a name of its own.
+  const image = await lab.kubectl(
+    firstNode(facts),
+    `get deployments -l service_alias=${shop.alias} -o 'jsonpath={.items[0].spec.template.spec.containers[0].image}'`,
+  );
+  expect(image).toMatch(/^goodrain\.me\//);
+  expect(events).toContain(`Successfully pulled image "${image}"`);
 });
 
 test('the old login works, Rainbond knows the application, and deploys another', async () => {
