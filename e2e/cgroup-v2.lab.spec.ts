@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { planToYaml } from '../lib/plan/document/plan-yaml';
 import { newPlan } from '../lib/plan/new-plan';
+import { hostSchema } from '../lib/plan/schema';
 import { acceptHosts, newSlipway, type Platform } from './recovery/platform';
 import {
   importPlan,
@@ -18,7 +19,10 @@ import { blockingChecks } from './testing/preflight';
 import { bundledImage } from './testing/rainbond';
 import { endsWell } from './testing/run-log';
 
-/** What no container can show: Debian's own kernel with cgroup v2, modules, SELinux, swap and a disk. */
+/**
+ * What no container can show: Debian's own kernel with cgroup v2, modules, SELinux, swap and a disk. The control plane is a container,
+ * because one emulated processor can't carry it and the pods.
+ */
 test.describe.configure({ mode: 'serial', timeout: 40 * 60_000 });
 test.skip(!process.env.LAB_VM_PACKAGES, 'runs as a scenario: see e2e/scenarios.ts');
 
@@ -27,27 +31,14 @@ sed -i 's/^SELINUX=.*/SELINUX=Enforcing /' /etc/selinux/config
 printf 'blacklist %s\\n' overlay br_netfilter > /etc/modprobe.d/site.conf
 fallocate -l 64M /swapfile; chmod 600 /swapfile; mkswap -q /swapfile; swapon /swapfile
 printf '#!/bin/sh\\nswapon /swapfile\\n' > /etc/rc.local; chmod +x /etc/rc.local
-mv /boot/config-* /root/
 setenforce 1`;
-
-/** These only make the control plane fit one emulated processor. kubeadm's checks, the kubelet and containerd keep Slipway's defaults. */
-const smallRequests = `for patch in /etc/lab/patches/*.yaml; do
-  printf '    %s\\n' 'resources: {requests: {cpu: 100m}}' 'livenessProbe: {periodSeconds: 60}' >> "$patch"
-done`;
-const overrides = `apiVersion: kubeadm.k8s.io/v1beta4
-kind: InitConfiguration
-patches: {directory: /etc/lab/patches}
----
-apiVersion: kubeadm.k8s.io/v1beta4
-kind: ClusterConfiguration
-controllerManager: {extraArgs: [{name: leader-elect, value: 'false'}]}
-scheduler: {extraArgs: [{name: leader-elect, value: 'false'}]}
-`;
 
 const application = `apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}}
 spec:
+  nodeName: node-2
+  tolerations: [{operator: Exists}]
   volumes: [{name: data, emptyDir: {}}]
   containers:
     - name: web
@@ -65,18 +56,19 @@ let platform: Platform;
 let page: Page;
 let plan: string;
 
-const onHost = async (command: string) => (await lab.ssh('node1', command)).trim();
+const onHost = async (command: string) => (await lab.ssh('node2', command)).trim();
 const inPod = (command: string) => lab.kubectl('node1', `exec web -- sh -c '${command}'`).catch(String);
-const slowly = { timeout: 10 * 60_000, intervals: [15_000] };
+const slowly = { timeout: 10 * 60_000, intervals: [5_000] };
 /** Through cluster DNS and the Service. */
 const serves = () => expect.poll(() => inPod('timeout 10 wget -qO- http://web/'), slowly).toBe('kept\n');
 
 test.beforeAll(async ({ browser }) => {
   await lab.run('bundle', 'standin');
   await lab.run('down');
-  await lab.run('vm', 'node1');
-  await onHost(`${smallRequests}\n${siteSettings}`);
-  platform = await newSlipway(browser, await lab.facts(1));
+  await lab.run('up', 'node1');
+  await lab.run('vm', 'node2');
+  await onHost(siteSettings);
+  platform = await newSlipway(browser, await lab.facts(2));
   ({ page } = platform);
 });
 test.afterAll(() => lab.end(platform?.running, page));
@@ -85,8 +77,12 @@ test('preflight names what would fail, and a fix runs while SELinux enforces', a
   const { facts, running } = platform;
   expect(await onHost('stat -fc %T /sys/fs/cgroup; getenforce')).toBe('cgroup2fs\nEnforcing');
   const draft = newPlan('machine', 'one-host');
-  draft.kubernetes.overrides.kubeadm = overrides;
-  const hosts = draft.hosts.map((host) => ({ ...host, address: facts.hosts[0]?.address ?? '', dataDisk: '/dev/vdb' }));
+  draft.kubernetes.overrides = facts.overrides;
+  const [container, machine] = facts.hosts;
+  const hosts = [
+    { ...draft.hosts[0], address: container?.address, dataFolder: '' },
+    { name: 'node-2', address: machine?.address, roles: ['worker'], dataDisk: '/dev/vdb' },
+  ].map((host) => hostSchema.parse(host));
   await importPlan(
     page,
     running.url,
@@ -98,8 +94,7 @@ test('preflight names what would fail, and a fix runs while SELinux enforces', a
   await openStep(page, 'Kubernetes');
   await takeBundledKubernetes(page);
   await saved(page);
-  expect(await blockingChecks(page)).toEqual(['os.config', 'swap.off']);
-  await onHost('mv /root/config-* /boot/');
+  expect(await blockingChecks(page)).toEqual(['swap.off']);
 
   await page.goto(`${plan}/install`);
   const swap = page.getByRole('listitem').filter({ hasText: 'Swap is on' });
@@ -114,14 +109,16 @@ test('preflight names what would fail, and a fix runs while SELinux enforces', a
 });
 
 test('it installs once the disk is confirmed, and a pod gets its memory limit', async () => {
-  for (const title of ['/dev/vdb on node-1 will be formatted', 'Too few CPUs']) {
-    await expect(page.getByText(/^Preflight: \d+ of \d+ checks passed/)).toBeVisible(slowly);
-    const risk = page.getByRole('listitem').filter({ hasText: 'can be accepted' }).filter({ hasText: title });
-    await risk.getByRole('button', { expanded: false }).click();
-    await risk.getByRole('button', { name: 'Accept with a reason' }).click();
+  await expect(page.getByText(/^Preflight: \d+ of \d+ checks passed/)).toBeVisible(slowly);
+  const risks = page.getByRole('listitem').filter({ hasText: 'can be accepted' });
+  await expect(risks.filter({ hasText: '/dev/vdb on node-2 will be formatted' })).toBeVisible();
+  // The others are about the machine's speed.
+  for (let left = await risks.count(); left > 0; left--) {
+    await risks.first().getByRole('button', { expanded: false }).click();
+    await risks.first().getByRole('button', { name: 'Accept with a reason' }).click();
     await page.getByLabel('Reason for accepting').fill('An emulated machine with a new disk');
     await page.getByRole('button', { name: 'Accept', exact: true }).click();
-    await expect(risk).toHaveCount(0);
+    await expect(risks).toHaveCount(left - 1);
   }
   await install(page);
   await endsWell(page, page.getByText(/^Kubernetes is running on/), 30 * 60_000);
@@ -134,11 +131,11 @@ test('it installs once the disk is confirmed, and a pod gets its memory limit', 
 
 test('the pod serves its file after a power cut, despite blacklisted modules and swap in rc.local', async () => {
   await onHost('sync');
-  await lab.run('kill', 'node1');
-  await lab.run('start', 'node1');
+  await lab.run('kill', 'node2');
+  await lab.run('start', 'node2');
   await serves();
   expect(await onHost('swapon --show; getenforce')).toBe('Permissive');
-  expect(await onHost('findmnt -no SOURCE /var/lib/etcd')).toBe('/dev/vdb[/slipway-mounts/var-lib-etcd]');
+  expect(await onHost('findmnt -no SOURCE /var/lib/kubelet')).toBe('/dev/vdb[/slipway-mounts/var-lib-kubelet]');
 });
 
 test('preflight doesn’t take Slipway’s own services for a conflict', async () => {

@@ -162,7 +162,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'cgroup-v2',
     about:
-      'a virtual machine with cgroup v2, enforcing SELinux, swap and an empty data disk: preflight, install, reboot, reset',
+      'a worker in a virtual machine with cgroup v2, enforcing SELinux, swap and an empty data disk: preflight, install, reboot, reset',
     command: spec('cgroup-v2'),
     env: { LAB_VM_PACKAGES: 'udev selinux-policy-default' },
     minutes: 20,

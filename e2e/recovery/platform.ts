@@ -70,7 +70,7 @@ export async function newSlipway(browser: Browser, facts: LabFacts): Promise<Pla
 export async function acceptHosts({ page, facts }: Platform): Promise<void> {
   await checkHosts(page);
   await page
-    .getByRole('button', { name: facts.hosts.length > 1 ? 'Accept all 3' : 'Accept node-1' })
+    .getByRole('button', { name: facts.hosts.length > 1 ? `Accept all ${facts.hosts.length}` : 'Accept node-1' })
     .click({ timeout: 120_000 });
   for (const index of facts.hosts.keys()) await factsRead(page, `node-${index + 1}`);
   await saved(page);

@@ -1,13 +1,14 @@
+import { existsSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { labWanted } from '@/lib/hosts/testing/lab-target';
 import { closeLab, outcomeOnLab } from '../../testing/lab';
 import { during, faked, shadowed } from '../testing/lab';
 import { osChecks } from './os';
 
-const [supported, systemd, kernel] = osChecks;
+const [supported, systemd, kernel, config] = osChecks;
 
 describe.runIf(labWanted && supported && systemd && kernel)('a lab host', { timeout: 60_000 }, () => {
-  if (!supported || !systemd || !kernel) return;
+  if (!supported || !systemd || !kernel || !config) return;
   afterAll(closeLab);
 
   test('os.supported: Debian 12 passes, an unknown distribution with apt warns', async () => {
@@ -26,6 +27,13 @@ describe.runIf(labWanted && supported && systemd && kernel)('a lab host', { time
     expect(await outcomeOnLab(systemd)).toMatchObject({ state: 'passed', values: { version: '252' } });
     const outcome = await during(shadowed('systemctl', 'exit 127'), () => outcomeOnLab(systemd));
     expect(outcome).toMatchObject({ severity: 'block', values: { problem: 'missing' } });
+  });
+
+  test('os.config: the lab’s passes, faked reading: without /proc/config.gz it blocks', async ({ skip }) => {
+    skip(!existsSync('/proc/config.gz'), 'containers on this kernel have no configuration');
+    expect(await outcomeOnLab(config)).toMatchObject({ state: 'passed' });
+    const hidden: [string, string] = ['mount --bind /dev/null /proc/config.gz', 'umount /proc/config.gz'];
+    expect(await during(hidden, () => outcomeOnLab(config))).toMatchObject({ severity: 'block' });
   });
 
   test('os.kernel: the lab’s passes, faked reading: 4.4 blocks', async () => {
