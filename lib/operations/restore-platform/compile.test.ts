@@ -19,12 +19,14 @@ test('every step needs only steps of the runbook', () => {
   expect(steps.flatMap(({ needs }) => needs).filter((id) => !ids.includes(id))).toEqual([]);
 });
 
-test('Rainbond’s own data load while it is stopped, and it starts after all data', () => {
-  const own = ['restore-databases/node-1', 'restore-volume-data/volume-2', 'restore-build-folder/node-1'];
-  for (const id of own) expect(before(id)).toContain('restore-stop-rainbond/node-1');
-  expect(before('restore-start-rainbond/node-1')).toEqual(
-    expect.arrayContaining([...own, 'restore-volume-data/volume-1']),
-  );
+test.each([
+  'restore-definitions/node-1',
+  'restore-databases/node-1',
+  'restore-volume-data/volume-1',
+  'restore-build-folder/node-1',
+])('%s runs while Rainbond is stopped', (id) => {
+  expect(before(id)).toContain('restore-stop-rainbond/node-1');
+  expect(before('restore-start-rainbond/node-1')).toContain(id);
 });
 
 test('the test application is deployed once, on the restored platform, and no application waits for it', () => {

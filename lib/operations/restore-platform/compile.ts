@@ -29,8 +29,6 @@ const mysqlScript = (name: string, parameters: ScriptParameters = {}) =>
 const idsOf = (steps: Step[]) => steps.map(({ id }) => id);
 
 type Restore = { plan: Plan; backup: Manifest; host: string };
-/** `stopped`: what Rainbond's own data wait for. Nothing uses the applications' volumes yet. */
-type DataRestore = Restore & { stopped: string[] };
 type Draft = Omit<StepDraft, 'host' | 'observe' | 'needs' | 'phase'>;
 
 /** What loads a part of the backup. */
@@ -71,20 +69,17 @@ export function compilePlatformRestore(plan: Plan, install: Runbook, backup: Man
   const rainbond = plan.rainbond.kind !== 'none' && script('stop', { claims: own.map(({ claim }) => claim).join(' ') });
 
   then('restore-data', { ...objects(restore, 'namespaces', 'replace'), action: firstRestoreAction });
+  // Before the claims are created: rbd-worker deletes those of components that its database doesn't have.
+  if (rainbond)
+    then('restore-data', {
+      action: 'restore-stop-rainbond',
+      act: `${rainbond}\nstop_rainbond`,
+      verify: `${rainbond}\nrainbond_stopped`,
+      deadlineSeconds: { act: 1800 },
+      estimateSeconds: 40,
+    });
   then('restore-data', objects(restore, 'definitions', 'keep'));
-  const stop = rainbond
-    ? [
-        stepOf('restore-data', {
-          action: 'restore-stop-rainbond',
-          act: `${rainbond}\nstop_rainbond`,
-          verify: `${rainbond}\nrainbond_stopped`,
-          deadlineSeconds: { act: 1800 },
-          estimateSeconds: 40,
-        }),
-      ]
-    : [];
-  const data = { ...restore, stopped: idsOf(stop) };
-  together([...stop, ...databaseSteps(data), ...fewAtOnce([...volumeSteps(data), ...buildFolderSteps(data)])]);
+  together([...databaseSteps(restore), ...fewAtOnce([...volumeSteps(restore), ...buildFolderSteps(restore)])]);
   if (rainbond)
     then('restore-applications', {
       action: 'restore-start-rainbond',
@@ -149,7 +144,7 @@ function withRegistryLogin(restore: Restore, steps: Step[]): Step[] {
   });
 }
 
-function databaseSteps({ plan, backup, host, stopped }: DataRestore): Step[] {
+function databaseSteps({ plan, backup, host }: Restore): Step[] {
   const database = dumpedDatabase(plan);
   if (!database) return [];
   const part = snapshotParts.mysql;
@@ -172,7 +167,7 @@ function databaseSteps({ plan, backup, host, stopped }: DataRestore): Step[] {
         };
   return [
     step({
-      ...{ action: 'restore-databases', host, phase: 'restore-data', needs: stopped, observe: 'exit 1', ...scripts },
+      ...{ action: 'restore-databases', host, phase: 'restore-data', needs: [], observe: 'exit 1', ...scripts },
       transfer: { ...loadOf(backup, part), script: load },
       deadlineSeconds: { verify: 3600 },
       estimateSeconds: 15 + secondsFor(backup, part),
@@ -190,14 +185,13 @@ function newNodeOf({ plan, backup }: Restore, { node }: SavedVolume): string {
 }
 
 /** A static volume's data are outside the cluster, and may be newer than the backup. */
-function volumeSteps(restore: DataRestore): Step[] {
-  const { backup, host, stopped } = restore;
+function volumeSteps(restore: Restore): Step[] {
+  const { backup, host } = restore;
   return backup.volumes
     .filter((volume) => !volume.static)
     .map((volume, index) =>
       volumeStep(volume, index, {
-        ...{ action: 'restore-volume-data', host, phase: 'restore-data', observe: 'exit 1' },
-        needs: volume.namespace === rainbondNamespace ? stopped : [],
+        ...{ action: 'restore-volume-data', host, phase: 'restore-data', needs: [], observe: 'exit 1' },
         act: claimExists(volume),
         transfer: {
           ...loadOf(backup, volumePart(volume)),
@@ -210,13 +204,13 @@ function volumeSteps(restore: DataRestore): Step[] {
 }
 
 /** A build host gets its namesake's folder, or else another one's. What the install has put there stays. */
-function buildFolderSteps({ plan, backup, stopped }: DataRestore): Step[] {
+function buildFolderSteps({ plan, backup }: Restore): Step[] {
   const saved = Object.keys(backup.parts).filter((part) => part.startsWith('grdata_'));
   return hostsWithRole(plan, 'build').flatMap(({ name: host }, index) => {
     const part = saved.find((each) => each === buildFolderPart(host)) ?? saved[index % saved.length];
     if (!part) return [];
     return step({
-      ...{ action: 'restore-build-folder', host, phase: 'restore-data', needs: stopped, observe: 'exit 1' },
+      ...{ action: 'restore-build-folder', host, phase: 'restore-data', needs: [], observe: 'exit 1' },
       act: `mkdir -p ${buildFolder}`,
       transfer: { ...loadOf(backup, part), script: `${fileFunctions()}\nunpack_folder ${buildFolder}` },
       verify: `ls -d ${buildFolder}`,
