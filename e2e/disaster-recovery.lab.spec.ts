@@ -18,8 +18,9 @@ import { planAddress } from './testing/journey';
 import { lab } from './testing/lab';
 import { picture, picturesOf } from './testing/looks';
 import { startTyped } from './testing/operations';
+import { blockingChecks } from './testing/preflight';
 import { bundleWithRainbond } from './testing/rainbond';
-import { endsWell, expectWholeLog } from './testing/run-log';
+import { endsWell, expectWholeLog, failureOf } from './testing/run-log';
 
 /** All hosts and Slipway's data folder are deleted. An S3 server and the recovery key bring back Rainbond with its application and data. */
 test.describe.configure({ mode: 'serial', timeout: 40 * 60_000 });
@@ -122,7 +123,8 @@ test('the platform is restored on new hosts, although Slipway is killed while it
       lab
         .kubectl(firstNode(facts), 'get events --field-selector reason=Scheduled -o name | grep slipway-volume-')
         .catch(() => '');
-    await expect.poll(loading, { timeout: 20 * 60_000, intervals: [3000] }).not.toBe('');
+    const loadsOrFailed = async () => (await loading()) !== '' || failureOf(page).isVisible();
+    await expect.poll(loadsOrFailed, { timeout: 20 * 60_000, intervals: [3000] }).toBe(true);
     await running.kill();
     await running.restart();
   });
@@ -159,4 +161,8 @@ test('the restored cluster is backed up to the same target, beside the old backu
   await openBackups(page);
   await expect(page.locator('[data-backup]')).toHaveCount(2);
   await expect(page.getByRole('radio', { name: 'Daily' }).last()).toBeChecked();
+});
+
+test('preflight of the running platform blocks nothing, so its plan can be applied again', async () => {
+  expect(await blockingChecks(platform.page)).toEqual([]);
 });

@@ -48,16 +48,18 @@ export function corefileSays(text: string, name: string): CorefileWord {
   const candidates = blocksOf(text).flatMap((block) =>
     block.zones.filter((zone) => isIn(wanted, zoneOf(zone))).map((zone) => ({ block, length: zoneOf(zone).length })),
   );
-  const lines = candidates.sort((a, b) => b.length - a.length)[0]?.block.lines ?? [];
+  const { lines = [], zones: served = [] } = candidates.sort((a, b) => b.length - a.length)[0]?.block ?? {};
   for (const line of lines) {
     const [first = '', ...rest] = line.split(/\s+/);
     if (/^[\d.]+$|:/.test(first) && rest.some((each) => each.toLowerCase() === wanted))
       return { by: 'hosts', to: first };
     if (first === 'rewrite' && rest.some((each) => each.toLowerCase().replace(/\.$/, '') === wanted))
       return { by: 'rewrite', to: rest.at(-1) ?? '' };
-    if (first === 'template') {
-      const zones = rest.filter((each) => !['IN', 'ANY', 'A', 'AAAA', '{'].includes(each)).map(zoneOf);
-      if (zones.length > 0 && zones.some((zone) => isIn(wanted, zone))) return { by: 'template', to: zones.join(' ') };
+    // One for AAAA only is commonly there to suppress IPv6 answers.
+    if (first === 'template' && rest[1] !== 'AAAA') {
+      const named = rest.slice(2).filter((each) => each !== '{');
+      const zones = (named.length > 0 ? named : served).map(zoneOf);
+      if (zones.some((zone) => isIn(wanted, zone))) return { by: 'template', to: zones.join(' ') };
     }
   }
   const forward = lines.map((line) => line.split(/\s+/)).find(([first]) => first === 'forward' || first === 'proxy');

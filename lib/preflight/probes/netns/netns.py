@@ -114,7 +114,11 @@ def ask(kind, address):
 
 def ask_all():
     enter('a')
-    for address in (answerer, service):
+    # On a node, the pod network masquerades what goes to an address that no Service has.
+    is_node = os.path.exists('/etc/kubernetes/kubelet.conf')
+    if is_node:
+        print('node', flush=True)
+    for address in (answerer,) if is_node else (answerer, service):
         for kind in ('tcp', 'udp'):
             print('talk', kind, address, ask(kind, address), flush=True)
 

@@ -33,3 +33,9 @@ test('netns.podsvc: four connections pass, one less is a finding, silence is not
     judgeNetns({ stdout: 'talk tcp 10.244.255.253 ok\n', stderr: 'x', exitCode: 1, tookMs: 1 }, addresses),
   ).toMatchObject({ state: 'not-run', reason: 'unreadable' });
 });
+
+test('netns.podsvc: only on a node of a cluster are the two connections between pods enough', () => {
+  const pods = `talk tcp ${addresses.b} ok\ntalk udp ${addresses.b} ok\n`;
+  const stateOf = (stdout: string) => judgeNetns({ stdout, stderr: '', exitCode: 0, tookMs: 1 }, addresses).state;
+  expect([stateOf(`node\n${pods}`), stateOf(pods)]).toEqual(['passed', 'not-run']);
+});

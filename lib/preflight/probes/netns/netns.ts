@@ -42,7 +42,7 @@ export function namespaceAddresses({ plan }: CheckContext): { a: string; b: stri
   return a && b && service ? { a, b, service } : null;
 }
 
-/** `talk tcp 10.244.255.253 ok`, one line for each protocol and address. */
+/** `talk tcp 10.244.255.253 ok`, one line for each protocol and address. After a line `node` the service's address is left out. */
 export function judgeNetns({ stdout, stderr }: Reading, addresses: { a: string; b: string; service: string }): Outcome {
   const lines = stdout.split('\n').flatMap((line) => /^talk (tcp|udp) (\S+) (ok|refused|timedOut)$/.exec(line) ?? []);
   const talks = Array.from({ length: lines.length / 4 }, (_, index) => ({
@@ -50,7 +50,8 @@ export function judgeNetns({ stdout, stderr }: Reading, addresses: { a: string; 
     to: lines[index * 4 + 2] ?? '',
     state: lines[index * 4 + 3] ?? '',
   }));
-  if (talks.length !== 4) return notRun('unreadable', { found: (stderr || stdout).trim().slice(0, 200) });
+  if (talks.length !== (/^node$/m.test(stdout) ? 2 : 4))
+    return notRun('unreadable', { found: (stderr || stdout).trim().slice(0, 200) });
   const failed = talks.filter(({ state }) => state !== 'ok');
   const [first] = failed;
   const values = {
