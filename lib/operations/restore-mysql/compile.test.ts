@@ -22,7 +22,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 test('the present data come to the console first, and only who says so goes without', () => {
   const actions = (before: boolean) =>
-    compileMysqlRestore({ plan, runner }, snapshot, before).steps.map(({ action }) =>
+    compileMysqlRestore({ plan, runner }, { ...snapshot, at: 0 }, before).steps.map(({ action }) =>
       action.replace('restore-mysql-', ''),
     );
   expect(actions(true)).toEqual(['before', 'check', 'stop', 'load', 'proxy', 'start']);

@@ -11,6 +11,8 @@ import type { SnapshotFile } from '../snapshots/snapshot-file';
 
 const phases = ['restore-mysql-prepare', 'restore-mysql'] as const;
 const sealed = '/var/lib/slipway/database/backup.sealed';
+/** For the time that the dump took, and for clocks that differ. */
+const marginMs = 3600_000;
 
 /**
  * All databases go back to one backup. What can't be restored is found before anything stops; then nothing of Rainbond runs that writes until
@@ -18,7 +20,11 @@ const sealed = '/var/lib/slipway/database/backup.sealed';
  *
  * @param before whether the present data are backed up first
  */
-export function compileMysqlRestore(target: MysqlTarget, snapshot: SnapshotFile, before: boolean): Runbook {
+export function compileMysqlRestore(
+  target: MysqlTarget,
+  snapshot: SnapshotFile & { at: number },
+  before: boolean,
+): Runbook {
   const script = (name: string, parameters: ScriptParameters = {}) =>
     scriptFile(`lib/operations/restore-mysql/${name}.sh`, parameters);
   const steps: Step[] = [];
@@ -95,7 +101,7 @@ proved`,
     estimateSeconds: 15,
   });
   then('restore-mysql-start', restore, {
-    act: script('start'),
+    act: `${script('retain', { since: new Date(snapshot.at - marginMs).toISOString() })}\n${script('start')}`,
     verify: script('started'),
     deadlineSeconds: { act: 3600 },
     estimateSeconds: 120,

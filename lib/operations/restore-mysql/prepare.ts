@@ -36,7 +36,7 @@ export async function prepareMysqlRestore(planId: string, asked: Form): Promise<
         text: [momentOf(each), `${(each.bytes / 1_000_000).toFixed(1)} MB`].join(' · '),
       })),
     },
-    runbook: compileMysqlRestore({ plan, runner }, fileOfSnapshot(planId, snapshot), before),
+    runbook: compileMysqlRestore({ plan, runner }, { ...fileOfSnapshot(planId, snapshot), at: snapshot.at }, before),
     sections: async () => restoreSections(values, before),
   };
 }
@@ -45,7 +45,7 @@ export async function prepareMysqlRestore(planId: string, asked: Form): Promise<
 function restoreSections(values: Said['values'], before: boolean): Section[] {
   const lines = (texts: string[]): Said[] => texts.map((text) => ({ text: `what.${text}`, values }));
   return [
-    { title: { text: 'loses' }, lines: lines(['since', 'added', 'away']) },
+    { title: { text: 'loses' }, lines: lines(['since', 'newer', 'added', 'away']) },
     {
       title: { text: 'happens' },
       lines: lines([...(before ? ['before'] : []), 'check', 'stop', 'load', 'proxy', 'start']),

@@ -160,7 +160,7 @@ export function goldenRunbook(name: string): Runbook {
   }
   if (name === 'restore-mysql') {
     const runner = { host: plan.hosts[0]?.name ?? '', kubeconfig: 'admin.conf' as const, zstd: false };
-    return compileMysqlRestore({ plan, runner }, snapshot, true);
+    return compileMysqlRestore({ plan, runner }, { ...snapshot, at: Date.UTC(2026, 0, 1, 2) }, true);
   }
   if (name.startsWith('migrate-console') && plan.rainbond.kind !== 'none') {
     const { hosts, rainbond } = plan;
