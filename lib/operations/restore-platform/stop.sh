@@ -17,15 +17,19 @@ stop_rainbond() {
   stop_workloads rbd-system $operator
   # shellcheck disable=SC2086
   stop_workloads rbd-system $others
+  # Their pods have no grace period, so they leave the API at once. The kubelet gives their processes 2 s more.
+  sleep 3
 }
 rainbond_stopped() {
-  local all workload
+  local all
   all=$(rainbond_workloads operator && users) || return 1
-  for workload in $all; do halted rbd-system "$workload" || return 1; done
+  # shellcheck disable=SC2086
+  for_workloads halted rbd-system $all
 }
 start_rainbond() {
   local all workload
   all=$(users | sed 's|\.apps/|/|' | sort -u && rainbond_workloads operator)
-  for workload in $all; do resume rbd-system "$workload"; done
+  # shellcheck disable=SC2086
+  for_workloads resume rbd-system $all
   for workload in $all; do kubectl -n rbd-system rollout status "$workload" --timeout=900s; done
 }
