@@ -61,7 +61,12 @@ function planOf(facts: LabFacts): Plan {
 
 export async function newSlipway(browser: Browser, facts: LabFacts): Promise<Platform> {
   const running = await startConsole();
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+  // Without a GPU, the run page's animations would take a third of a core from the benchmark.
+  const page = await browser.newPage({
+    viewport: { width: 1440, height: 900 },
+    locale: 'en-US',
+    reducedMotion: 'reduce',
+  });
   await createOwner(page, running.ownerLink);
   return { facts, running, page };
 }
