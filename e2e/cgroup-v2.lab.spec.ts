@@ -37,6 +37,7 @@ const application = `apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}}
 spec:
+  hostname: server # so that the name web is the Service
   nodeName: node-2
   tolerations: [{operator: Exists}]
   volumes: [{name: data, emptyDir: {}}]
