@@ -21,6 +21,7 @@ import {
   takeBundledKubernetes,
 } from '../testing/journey';
 import { type LabFacts, lab, labName } from '../testing/lab';
+import { nameMysqlImages } from '../testing/mysql';
 import { applicationVip, rainbondRuns, sharedClass, storageForRainbond } from '../testing/rainbond';
 
 /** A Rainbond on lab hosts with the Slipway that manages it. One host has built-in storage and MySQL; three have a shared class and the MySQL group. */
@@ -88,6 +89,7 @@ export async function helpInstall({ facts }: Platform): Promise<void> {
   const ready = () => lab.kubectl(node, 'get --raw /readyz').catch(() => '');
   await expect.poll(ready, { timeout: 15 * 60_000, intervals: [3000] }).toBe('ok');
   await lowerCpuRequests(node);
+  if (facts.hosts.length > 1) await nameMysqlImages(facts.hosts);
 }
 
 /** Returns the seconds that the run took. */
