@@ -4,9 +4,13 @@
 # INDEX: the folder of a volume. $located is that folder, or the UID of the pod that mounts it (mount.sh).
 volume_folder() {
   local group
-  # Created if it is missing, as the kubelet would.
   # shellcheck disable=SC2154
-  if [[ $located == /* ]]; then mkdir -p "$located" && echo "$located"; return; fi
+  if [[ $located == /* ]]; then
+    # Created if it is missing, as the kubelet would. Without its parent, though, a backup would save an empty volume.
+    [ -d "${located%/*}" ] || { echo "${located%/*} is missing on this host. Mount its disk, then retry" >&2; return 1; }
+    mkdir -p "$located" && echo "$located"
+    return
+  fi
   # A container can fake a folder, but not its cgroup.
   while IFS= read -r group; do
     [ ! -d "${group%/cgroup}/root/volume/$1" ] || { echo "${group%/cgroup}/root/volume/$1"; return 0; }

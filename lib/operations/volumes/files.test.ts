@@ -44,3 +44,9 @@ onLinux('with_sum appends the SHA-256, and nothing after a command that fails', 
   const failed = bash(`${functions}\nwith_sum sh -c 'echo half; exit 3'`);
   expect([failed.status, String(failed.stdout)]).toEqual([1, 'half\n']);
 });
+
+onLinux('a node’s folder on a disk that isn’t mounted is an error, not an empty volume', () => {
+  expect(bash('located=$PWD/a/new; volume_folder 0; [ -d a/new ]').status).toBe(0);
+  const { status, stderr } = bash('located=$PWD/disk/pvc-1; volume_folder 0');
+  expect([status, String(stderr)]).toEqual([1, expect.stringContaining('Mount its disk')]);
+});
