@@ -358,7 +358,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'move-console',
     about: 'the review of a console’s move out of Docker; the lab has no Docker engine to run it',
-    command: ['e2e', 'e2e/move-console.spec.ts'],
+    command: ['e2e', 'e2e/browser/move-console.spec.ts'],
     minutes: 1,
     golden: ['migrate-console', 'migrate-console-back'],
     paths: operation('migrate-console'),

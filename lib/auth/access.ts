@@ -2,7 +2,7 @@ import type { Requirement } from './permissions';
 
 /**
  * Every page, route, server action and socket event, with the permission it needs. `access.test.ts` compares this table
- * with the source; `e2e/access.spec.ts` requests each entry without an account.
+ * with the source; `e2e/browser/access.spec.ts` requests each entry without an account.
  */
 type Access = Record<string, Requirement | 'public'>;
 

@@ -1,0 +1,93 @@
+import { expect, type Page, test } from '@playwright/test';
+import { planToYaml } from '../../lib/plan/document/plan-yaml';
+import { planSections } from '../../lib/plan/schema';
+import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
+import { type RunningConsole, startConsole } from '../testing/console';
+import { createOwner, importPlan, pageErrors } from '../testing/journey';
+import { axeOn, cutOff } from '../testing/looks';
+
+/**
+ * axe finds nothing on any page of a plan, and no bar is cut off, in both languages and both colour schemes: names depend on the language, contrast on the scheme, and
+ * nothing on both, so each is tried once.
+ */
+let running: RunningConsole;
+let page: Page;
+let errors: string[];
+let planAddress = '';
+
+/** Racks, services outside, a field that is wrong, and warnings: what pages show most of. */
+function plan(): string {
+  const hosts = ['all @Rack A', 'all nfs @Rack B', 'cp @Rack C'];
+  return planToYaml(buildPlan(hosts, { ...outside, name: 'looked-at', storage: { kind: 'nfs-server' } }));
+}
+
+test.beforeAll(async ({ browser }) => {
+  running = await startConsole();
+  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+  errors = pageErrors(page);
+  await createOwner(page, running.ownerLink);
+  await importPlan(page, running.url, plan());
+  planAddress = page.url().split('?')[0] ?? '';
+});
+test.afterAll(() => running.stop(page));
+test.afterEach(() => {
+  expect(errors).toEqual([]);
+});
+
+/** Each with the element that is there once the page is. Steps of the editor share a diagram, which is large: it is looked at with the first. */
+const places: { name: string; path?: () => string; step?: number; ready: string; without?: string }[] = [
+  ...planSections.map((section, index) => ({
+    name: `editor, ${section}`,
+    ...(index === 0 ? { path: () => planAddress } : { step: index, without: '.react-flow' }),
+    ready: '.react-flow__node[data-id="host:2"]',
+  })),
+  { name: 'editor, what if', path: () => `${planAddress}?what-if=powered-off&fail=node-1`, ready: '.react-flow__node' },
+  { name: 'what-if page', path: () => `${planAddress}/what-if?what-if=powered-off&fail=node-1`, ready: 'main h1' },
+  { name: 'preflight', path: () => `${planAddress}/preflight`, ready: 'main h1' },
+  { name: 'review', path: () => `${planAddress}/review`, ready: 'main h1' },
+  { name: 'plans', path: () => `${running.url}/plans`, ready: 'main a[href^="/plans/"]' },
+  { name: 'settings', path: () => `${running.url}/settings`, ready: 'main h1' },
+  { name: 'audit log', path: () => `${running.url}/settings/audit-log`, ready: 'main td' },
+];
+
+/** One line for each element, with what axe says about it. */
+async function violations(without?: string): Promise<string[]> {
+  const axe = axeOn(page);
+  const { violations: found } = await (without ? axe.exclude(without) : axe).analyze();
+  return found.flatMap(({ id, nodes }) =>
+    nodes.map(({ target, failureSummary, html }) => `${id} at ${target.join(' ')}: ${failureSummary} in ${html}`),
+  );
+}
+
+test('axe finds what is wrong on a page that has it', async () => {
+  await page.goto('about:blank');
+  await page.setContent('<main><h1>Plan</h1><input><p style="color:#ccc;background:#fff">pale</p></main>');
+  const rules = new Set((await violations()).map((line) => line.split(' ')[0]));
+  expect(rules).toContain('label');
+  expect(rules).toContain('color-contrast');
+});
+
+for (const [language, scheme] of [
+  ['en', 'light'],
+  ['zh', 'dark'],
+] as const)
+  test(`axe finds nothing on ${places.length} pages: ${language}, ${scheme}`, async () => {
+    test.setTimeout(300_000);
+    await page.emulateMedia({ colorScheme: scheme });
+    await page.context().addCookies([{ name: 'slipway-language', value: language, url: running.url }]);
+    for (const { name, path, step, ready, without } of places) {
+      if (path) await page.goto(path());
+      if (step) {
+        const steps = page.getByRole('navigation', { name: language === 'en' ? 'Plan' : '方案', exact: true });
+        await steps.getByRole('button').nth(step).click();
+        await expect(steps.getByRole('button').nth(step)).toHaveAttribute('aria-current', 'step');
+      }
+      await expect(page.locator('html')).toHaveAttribute('data-theme', scheme);
+      await expect(page.locator(ready).first()).toBeVisible();
+      expect.soft(await violations(without), name).toEqual([]);
+      for (const width of [1280, 1440]) {
+        await page.setViewportSize({ width, height: 720 });
+        expect.soft(await cutOff(page), `${name}, ${width} px`).toEqual([]);
+      }
+    }
+  });

@@ -1,0 +1,188 @@
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, type Page, test } from '@playwright/test';
+import { checkBackupFile } from '../../lib/store/backup/read-file';
+import { type RunningConsole, startConsole } from '../testing/console';
+import { createOwner, newEmptyPlan, owner, pageErrors, reload, signIn } from '../testing/journey';
+import { axeOn, picturesOf } from '../testing/looks';
+
+/** An owner makes backups, has them made by schedule, learns of one that failed, and restores one here and on a new console. */
+test.describe.configure({ mode: 'serial' });
+
+let running: RunningConsole;
+let page: Page;
+let errors: string[];
+test.beforeAll(async ({ browser }) => {
+  running = await startConsole();
+  page = await (await browser.newContext({ reducedMotion: 'reduce', acceptDownloads: true })).newPage();
+  errors = pageErrors(page);
+  await createOwner(page, running.ownerLink);
+});
+test.afterAll(() => running.stop(page));
+test.afterEach(() => {
+  expect(errors).toEqual([]);
+});
+
+const rows = () => page.getByRole('row').filter({ hasText: /manual|scheduled/ });
+
+test('a backup is made and downloaded, with the master key or without', async () => {
+  await page.goto(`${running.url}/settings`);
+  await page.getByRole('link', { name: 'Backups' }).click();
+  await expect(page.getByText('No backup yet')).toBeVisible();
+  await page.getByLabel('Include the master key').first().uncheck();
+  await expect(page.getByText('A restore also needs the master key')).toBeVisible();
+  const arriving = page.waitForEvent('download', { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Back up now' }).click();
+  const download = await arriving;
+  expect(download.suggestedFilename()).toMatch(/^by-hand-.*\.slipway$/);
+  expect(await checkBackupFile(await download.path())).toMatchObject({ slipway: 'backup', masterKey: null });
+  await expect(rows()).toHaveCount(1);
+  await expect(rows()).toContainText('not included');
+});
+
+test('the schedule is saved, and a folder that can’t be used is refused with the reason', async () => {
+  const folder = path.join(running.dataDir, 'nightly');
+  await page.getByRole('radio', { name: 'Weekly' }).click();
+  await page.getByRole('combobox', { name: 'Day: Sunday' }).click();
+  await page.getByRole('option', { name: 'Monday' }).click();
+  await page.getByLabel('Backups to keep').fill('4');
+  await page.getByLabel('Folder').fill(folder);
+  await page.getByRole('button', { name: 'Save schedule' }).click();
+  await expect(page.getByRole('alert').filter({ hasText: `can’t write to ${folder}` })).toContainText('ENOENT');
+  mkdirSync(folder);
+  await page.getByRole('button', { name: 'Save schedule' }).click();
+  await expect(page.getByText('Saved', { exact: true })).toBeVisible();
+  await reload(page);
+  await expect(page.getByRole('radio', { name: 'Weekly' })).toHaveAttribute('aria-checked', 'true');
+  await expect(page.getByLabel('Folder')).toHaveValue(folder);
+  await expect(page.getByLabel('Backups to keep')).toHaveValue('4');
+  const { violations } = await axeOn(page).analyze();
+  expect(violations.map(({ id, nodes }) => [id, nodes.map((node) => node.html)])).toEqual([]);
+});
+
+test('a failure is shown on the page of plans until a backup succeeds', async () => {
+  const backups = path.join(running.dataDir, 'backups');
+  const [kept = ''] = readdirSync(backups);
+  await page.getByRole('button', { name: `Delete ${kept}` }).click();
+  await page.getByRole('button', { name: 'Delete backup' }).click();
+  await expect(page.getByText('No backup yet')).toBeVisible();
+  rmSync(backups, { recursive: true });
+  // A folder can't be made in the place of a file.
+  writeFileSync(backups, '');
+  await page.getByRole('button', { name: 'Back up now' }).click();
+  await expect(page.getByText('The last backup failed')).toBeVisible({ timeout: 60_000 });
+  await picturesOf(page, 'backups-failed', () => expect(page.getByRole('alert').first()).toBeVisible());
+
+  await page.goto(`${running.url}/plans`);
+  await newEmptyPlan(page, 'prod');
+  await page.goto(`${running.url}/plans`);
+  await expect(page.getByText('The last backup failed')).toBeVisible();
+  rmSync(backups);
+  await page.getByRole('link', { name: 'Open backups' }).click();
+  const arriving = page.waitForEvent('download', { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Back up now' }).click();
+  await arriving;
+  await expect(page.getByText('The last backup failed')).toBeHidden();
+  await picturesOf(page, 'backups', () =>
+    expect(page.getByRole('link', { name: /by-hand-.*\.slipway/ })).toHaveCount(1),
+  );
+});
+
+/** From the dialog to the console as the backup has it. */
+async function confirmRestore(on: Page): Promise<void> {
+  const dialog = on.getByRole('dialog');
+  const restore = dialog.getByRole('button', { name: 'Restore', exact: true });
+  await expect(restore).toBeDisabled();
+  await dialog.getByLabel('Type restore to confirm').fill('restore');
+  // The list below the dialog is read again when it has changed; what was typed stays.
+  const added = `scheduled-${Date.now()}.slipway`;
+  writeFileSync(path.join(running.dataDir, 'backups', added), '');
+  await on.evaluate(() => (globalThis as unknown as { next: { router: { refresh(): void } } }).next.router.refresh());
+  await expect(on.getByText(added)).toBeAttached();
+  rmSync(path.join(running.dataDir, 'backups', added));
+  await restore.click();
+  await on.waitForURL(/\/restore#/);
+  await expect(on.getByRole('heading', { name: 'Backup restored' })).toBeVisible({ timeout: 60_000 });
+}
+
+const planNames = () => page.getByRole('link', { name: /^(prod|later)/ });
+
+test('a stored backup brings back what was there, and everybody signs in again', async () => {
+  await page.goto(`${running.url}/plans`);
+  await expect(planNames()).toHaveCount(1);
+  await page.getByRole('button', { name: 'New plan' }).first().click();
+  await page.getByRole('dialog').getByLabel('Cluster name').fill('later');
+  await page.getByRole('dialog').getByRole('button', { name: 'Create plan' }).click();
+  await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
+  await page.goto(`${running.url}/settings/backups`);
+  await page.getByRole('button', { name: /^Restore the backup by-hand-/ }).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('row', { name: /^Plans/ })).toHaveText('Plans12');
+  await picturesOf(page, 'restore-dialog', async () => {
+    await page
+      .getByRole('button', { name: /by-hand-/ })
+      .first()
+      .click();
+    await expect(dialog.getByRole('table')).toBeVisible();
+  });
+  await page.getByRole('button', { name: /^Restore the backup by-hand-/ }).click();
+  await confirmRestore(page);
+  await picturesOf(page, 'restored', () => expect(page.getByText('before-restore-')).toBeVisible());
+  await page.getByRole('button', { name: 'Sign in' }).click();
+  await expect(page.getByText('Slipway was restored from a backup')).toBeVisible();
+  await signIn(page, running.url);
+  await expect(planNames()).toHaveCount(1);
+  // What works in the background goes on, too.
+  await page.goto(`${running.url}/settings/backups`);
+  await expect(page.getByText('Restored from the backup from')).toBeVisible();
+  await page.getByLabel('Include the master key').first().uncheck();
+  const arriving = page.waitForEvent('download', { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Back up now' }).click();
+  await (await arriving).saveAs(path.join(running.dataDir, 'mine.slipway'));
+});
+
+test('a file that is no backup or is damaged is refused, another one is restored', async () => {
+  const whole = readFileSync(path.join(running.dataDir, 'mine.slipway'));
+  const send = (name: string, buffer: Buffer) =>
+    page.getByLabel('Choose a backup file').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
+  await send('plan.yaml', Buffer.from('schemaVersion: 3\n'));
+  await expect(page.getByRole('alert').filter({ hasText: 'This file isn’t a Slipway backup' })).toBeVisible();
+  await send('half.slipway', whole.subarray(0, whole.length - 100));
+  await expect(page.getByRole('alert').filter({ hasText: 'is truncated' })).toBeVisible();
+  // Refused files are answers, which browsers write down as errors.
+  errors.splice(0);
+  await send('mine.slipway', whole);
+  await expect(page.getByRole('dialog').getByRole('table')).toBeVisible({ timeout: 30_000 });
+  await confirmRestore(page);
+  await signIn(page, running.url);
+  await expect(planNames()).toHaveCount(1);
+});
+
+test('a new console takes over everything out of a backup, with the other console’s master key', async ({
+  browser,
+}) => {
+  const file = path.join(running.dataDir, 'mine.slipway');
+  const next = await startConsole();
+  try {
+    const fresh = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+    await fresh.goto(next.ownerLink);
+    await fresh.getByRole('button', { name: 'Restore a backup instead' }).click();
+    await fresh.getByLabel('Choose a backup file').setInputFiles(file);
+    const dialog = fresh.getByRole('dialog');
+    const restore = dialog.getByRole('button', { name: 'Restore', exact: true });
+    const key = dialog.getByLabel(/^Master key/);
+    await expect(key).toBeVisible({ timeout: 30_000 });
+    await expect(restore).toBeDisabled();
+    await key.fill(readFileSync(path.join(next.dataDir, 'master.key'), 'utf8'));
+    await restore.click();
+    await expect(dialog.getByRole('alert').filter({ hasText: 'You entered master key' })).toBeVisible();
+    await key.fill(readFileSync(path.join(running.dataDir, 'master.key'), 'utf8'));
+    await restore.click();
+    await expect(fresh.getByRole('heading', { name: 'Backup restored' })).toBeVisible({ timeout: 60_000 });
+    await fresh.getByRole('button', { name: 'Sign in' }).click();
+    await signIn(fresh, next.url, owner);
+    await expect(fresh.getByRole('link', { name: /^prod/ })).toHaveCount(1);
+  } finally {
+    await next.stop();
+  }
+});

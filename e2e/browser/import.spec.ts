@@ -1,0 +1,270 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, type Page, test } from '@playwright/test';
+import { type RunningConsole, startConsole } from '../testing/console';
+import { createOwner, openStep, pageErrors } from '../testing/journey';
+import { picture } from '../testing/looks';
+
+/** Plans come in from other programs' files and go out to them, in the browser. */
+test.describe.configure({ mode: 'serial' });
+
+const samples = 'lib/plan/import/samples';
+const cases = 'lib/plan/import/cases';
+let running: RunningConsole;
+let page: Page;
+let errors: string[];
+
+test.beforeAll(async ({ browser }) => {
+  running = await startConsole();
+  page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  errors = pageErrors(page);
+  await createOwner(page, running.ownerLink);
+});
+test.afterAll(() => running.stop(page));
+test.afterEach(() => {
+  expect(errors).toEqual([]);
+});
+
+const dialog = () => page.getByRole('dialog');
+const act = () => dialog().getByRole('button', { name: 'Import plan' });
+
+test('ROI’s file is shown before it is taken: hosts, what is left behind, the credential that it makes', async () => {
+  await page
+    .getByRole('group', { name: 'Import' })
+    .getByRole('button', { name: /Rainbond ROI/ })
+    .click();
+  await expect(dialog()).toHaveAccessibleName('Import: Rainbond ROI');
+  await expect(act()).toBeDisabled();
+  await dialog().locator('input[type=file]').setInputFiles(join(samples, 'roi-three-nodes.yaml'));
+  const understood = dialog().getByRole('region', { name: 'Import preview' });
+  await expect(understood.getByRole('heading')).toHaveText('Rainbond ROI: 3 hosts');
+  await expect(understood.getByRole('listitem').first()).toContainText('root@192.168.1.10');
+  // Before it is even imported: three hosts, and not one of them may be lost.
+  await expect(understood).toContainText('Can’t tolerate a host failure');
+  const left = dialog().getByRole('region', { name: 'Not imported' });
+  await expect(left.getByRole('listitem')).toHaveCount(1);
+  await expect(left).toContainText('hosts.0.bootstrap: true');
+  const credentials = dialog().getByRole('region', { name: 'Credentials' });
+  await expect(credentials).toContainText('roi-three-nodes: root@node1 +2');
+  await expect(credentials).toContainText('Used in 3 places.');
+  await expect(dialog().getByText('one-for-all')).toHaveCount(1); // in the pasted text, and nowhere else
+  await picture(page, 'import-roi-en-light-1280');
+  await dialog().getByLabel('Cluster name').fill('from-roi');
+  await act().click();
+  await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
+  await expect(page.locator('[data-path="hosts.0.name"]')).toHaveValue('node1');
+  await expect(page.getByText('one-for-all')).toHaveCount(0);
+  await expect(page.getByText(/has no credential/)).toHaveCount(0);
+});
+
+test('the plan that calls itself a cluster of three is told at once that it isn’t highly available', async () => {
+  await expect(page.getByText(/not highly available/).first()).toBeVisible();
+});
+
+test('the credential is in the settings, under its name', async () => {
+  await page.goto(`${running.url}/settings`);
+  await expect(page.getByRole('cell', { name: 'roi-three-nodes: root@node1 +2', exact: true })).toBeVisible();
+});
+
+test('a file with a slip is named with its line, and the next one takes its place', async () => {
+  await page.goto(`${running.url}/plans`);
+  await page.getByRole('button', { name: 'Import' }).click();
+  const content = dialog().getByLabel('File contents');
+  await content.fill('schemaVersion: 2\nname: [\n');
+  await expect(dialog().getByRole('alert')).toContainText('Slipway plan: this can’t be imported yet');
+  await expect(dialog().getByRole('alert')).toContainText(/^.*Line 3, column 1: invalid YAML/);
+  await content.fill('apiVersion: v1\nkind: Pod\n');
+  await expect(dialog().getByRole('alert')).toContainText('Unrecognized format: found kind: Pod (v1).');
+  await content.fill('node-1 10.0.0.1\nnode-2 10.0.0.2\n');
+  await expect(dialog().getByRole('alert')).toHaveCount(0);
+  await expect(dialog().getByRole('heading', { name: 'List of hosts: 2 hosts' })).toBeVisible();
+});
+
+test('a file of 10 MB is refused by its size, and what was open stays', async ({ browserName }, info) => {
+  expect(browserName).toBe('chromium');
+  const large = info.outputPath('large.yaml');
+  await writeFile(large, 'a: b\n'.repeat(2_000_000));
+  await dialog().locator('input[type=file]').setInputFiles(large);
+  await expect(dialog().getByRole('alert')).toContainText('The file has 10,000,000 bytes, and the limit is 1,048,576.');
+  await expect(dialog().getByLabel('File contents')).toHaveValue(/^node-1 10\.0\.0\.1/);
+});
+
+test('a file can be dropped', async () => {
+  const text = await readFile(join(samples, 'kubespray.ini'), 'utf8');
+  const transfer = await page.evaluateHandle((content) => {
+    const data = new DataTransfer();
+    data.items.add(new File([content], 'kubespray.ini'));
+    return data;
+  }, text);
+  await dialog().getByLabel('File contents').dispatchEvent('drop', { dataTransfer: transfer });
+  await expect(dialog().getByRole('heading', { name: 'Ansible inventory: 6 hosts' })).toBeVisible();
+  await expect(dialog().getByLabel('Cluster name')).toHaveValue('kubespray');
+  await picture(page, 'import-ansible-en-light-1280');
+});
+
+test('of a key the file has only the path: it is pasted, left out, or a credential that exists', async () => {
+  const choice = dialog().getByRole('combobox', { name: /What to do with kubespray: jump@198\.51\.100\.9/ });
+  await expect(choice).toHaveText('Skip');
+  await choice.click();
+  await page.getByRole('option', { name: 'Paste the key' }).click();
+  await dialog().getByLabel('Private key', { exact: true }).fill('ssh-ed25519 AAAA public');
+  await act().click();
+  await expect(dialog().getByRole('alert')).toContainText('This is a public key.');
+  await choice.click();
+  await page.getByRole('option', { name: 'Use roi-three-nodes: root@node1 +2' }).click();
+  await act().click();
+  await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
+  await openStep(page, 'Kubernetes');
+  await expect(page.locator('[data-path="kubernetes.podCidr"]')).toHaveValue('10.233.64.0/18');
+});
+
+test('a plan goes out in each format, and the one that can’t yet says why', async () => {
+  await page.goto(`${running.url}/plans`);
+  const menu = async (name: string) => {
+    await page.getByRole('button', { name: 'Actions for kubespray' }).click();
+    await page.getByRole('menuitem', { name }).click();
+  };
+  for (const [name, file, content] of [
+    ['Export as YAML', 'kubespray.plan.yaml', 'schemaVersion: 3'],
+    ['Export for Rainbond ROI', 'kubespray.cluster.yaml', '# Generated by Slipway from plan kubespray.'],
+    ['Export as Ansible inventory', 'kubespray.hosts.ini', '[kube_control_plane]'],
+    ['Export host facts', 'kubespray.facts.json', '{}'],
+  ] as const) {
+    const started = page.waitForEvent('download');
+    await menu(name);
+    const download = await started;
+    expect(download.suggestedFilename()).toBe(file);
+    expect(await readFile(await download.path(), 'utf8')).toContain(content);
+  }
+  await menu('Export kubeadm configuration');
+  await expect(page.getByText('This plan can’t be compiled yet.')).toBeVisible();
+  await picture(page, 'export-refused-en-light-1280');
+  await page.keyboard.press('Escape');
+  // The browser logs the refused request itself.
+  errors.splice(0, errors.length, ...errors.filter((error) => !error.includes('409')));
+});
+
+test('the dialog in Chinese, dark', async () => {
+  await page.context().addCookies([{ name: 'slipway-language', value: 'zh', url: running.url }]);
+  await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
+  await page.goto(`${running.url}/plans`);
+  await page.getByRole('button', { name: '导入' }).click();
+  await dialog().locator('input[type=file]').setInputFiles(join(samples, 'rke-cluster.yml'));
+  await expect(dialog().getByRole('heading', { name: 'RKE1：4 台主机' })).toBeVisible();
+  // biome-ignore lint/performance/useDomNodeTextContent: what is drawn, not what scripts carry
+  expect(await dialog().innerText()).not.toMatch(/\b(plans?|editor)\.[a-z]+[A-Z.]/);
+  await picture(page, 'import-rke-zh-dark-1280', { fullPage: true });
+});
+
+for (const [language, words] of [
+  [
+    'en',
+    { act: 'Import', table: 'List of hosts: 2 hosts', guessed: /Inferred: 2 values/, columns: /found the columns Box/ },
+  ],
+  ['zh', { act: '导入', table: '主机列表：2 台主机', guessed: /推测的内容：2 项/, columns: /找到的列为 Box/ }],
+] as const) {
+  test(`a spreadsheet, and one whose columns have other names (${language})`, async () => {
+    await page.context().addCookies([{ name: 'slipway-language', value: language, url: running.url }]);
+    await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+    await page.goto(`${running.url}/plans`);
+    await page.getByRole('button', { name: words.act, exact: true }).click();
+    const choose = (file: string) =>
+      dialog()
+        .locator('input[type=file]')
+        .setInputFiles(join(cases, 'spreadsheets', file));
+    await choose('english.csv');
+    await expect(dialog().getByRole('heading', { name: words.table })).toBeVisible();
+    await expect(dialog().getByRole('heading', { name: words.guessed })).toBeVisible();
+    await picture(page, `import-table-${language}-light-1280`);
+    await choose('other-titles.csv');
+    await expect(dialog().getByRole('alert')).toContainText(words.columns);
+    await picture(page, `import-columns-${language}-light-1280`);
+  });
+}
+
+test('the editor takes a table in an encoding of Chinese Windows, and says that it guessed', async () => {
+  await page.context().addCookies([{ name: 'slipway-language', value: 'en', url: running.url }]);
+  await page.goto(`${running.url}/plans`);
+  await page.getByRole('link', { name: 'kubespray' }).first().click();
+  await page.getByRole('button', { name: 'Add hosts' }).first().click();
+  await page.locator('input[type=file]').first().setInputFiles(join(cases, 'encodings/hosts-gb18030.csv'));
+  await expect(page.getByText('List of hosts: 1 host')).toBeVisible();
+  await expect(page.getByText(/The file encoding was detected automatically/)).toBeVisible();
+  await picture(page, 'paste-table-en-light-1280');
+});
+
+/** Pasted into the editor: what is added, what is guessed or left out and why, and what can't be read. */
+const pastes = {
+  'jump-host': [
+    'Host gate',
+    ' HostName 198.51.100.7',
+    ' IdentityFile ~/.ssh/ops',
+    'Host db_1',
+    ' HostName 10.3.0.1',
+    ' ProxyJump gate',
+  ],
+  columns: ['Box,Where,Who', 'a,b,c', 'd,e,f'],
+};
+for (const [language, words] of [
+  ['en', { add: 'Add hosts', label: 'Paste hosts', left: 'Not imported', error: /found the columns Box/ }],
+  ['zh', { add: '批量添加主机', label: '粘贴主机', left: '未导入的内容', error: /找到的列为 Box/ }],
+] as const) {
+  for (const scheme of ['light', 'dark'] as const) {
+    test(`the preview of pasted hosts (${language}, ${scheme})`, async () => {
+      await page.context().addCookies([{ name: 'slipway-language', value: language, url: running.url }]);
+      await page.emulateMedia({ colorScheme: scheme, reducedMotion: 'reduce' });
+      await page.reload();
+      await page.getByRole('button', { name: words.add }).first().click();
+      const text = page.getByLabel(words.label);
+      await text.fill(pastes['jump-host'].join('\n'));
+      await expect(page.getByRole('checkbox', { name: /db-1/ })).toBeChecked();
+      // It can be ticked all the same.
+      await expect(page.getByRole('checkbox', { name: /gate/ })).not.toBeChecked();
+      await expect(page.getByRole('list', { name: words.left })).toContainText('gate');
+      await picture(page, `paste-jump-host-${language}-${scheme}-1280`);
+      await text.fill(pastes.columns.join('\n'));
+      await expect(page.getByRole('alert').filter({ hasText: words.error })).toBeVisible();
+      await picture(page, `paste-columns-${language}-${scheme}-1280`);
+    });
+  }
+}
+
+test('a column of pasted hosts can be corrected in the editor', async () => {
+  await page.context().addCookies([{ name: 'slipway-language', value: 'en', url: running.url }]);
+  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+  await page.reload();
+  await page.getByRole('button', { name: 'Add hosts' }).first().click();
+  await page
+    .getByLabel('Paste hosts')
+    .fill('| Box | Front | Back |\n|---|---|---|\n| k8s-a | 203.0.113.1 | 10.4.0.1 |');
+  await expect(page.getByText('root@203.0.113.1', { exact: true })).toBeVisible();
+  await page.getByRole('combobox', { name: 'Column 3: Back' }).selectOption('address');
+  await expect(page.getByText('root@10.4.0.1', { exact: true })).toBeVisible();
+  await picture(page, 'paste-selectors-en-light-1280');
+});
+
+for (const [language, scheme, words] of [
+  ['en', 'light', { open: 'Import', columns: 'Columns' }],
+  ['zh', 'dark', { open: '导入', columns: '表格列' }],
+] as const) {
+  test(`a workbook is imported with a corrected column (${language})`, async () => {
+    await page.context().addCookies([{ name: 'slipway-language', value: language, url: running.url }]);
+    await page.emulateMedia({ colorScheme: scheme, reducedMotion: 'reduce' });
+    await page.goto(`${running.url}/plans`);
+    await page.getByRole('button', { name: words.open, exact: true }).click();
+    const buffer = await readFile('lib/plan/import/kinds/merged.xlsx');
+    await dialog()
+      .locator('input[type=file]')
+      .setInputFiles({ name: `book-${language}.xlsx`, mimeType: 'application/zip', buffer });
+    const columns = dialog().getByRole('group', { name: words.columns });
+    await expect(columns.getByRole('combobox', { name: /公网/ })).toHaveValue('address');
+    await expect(columns).not.toContainText('012345');
+    await picture(page, `import-selectors-${language}-${scheme}-1280`);
+    await columns.getByRole('combobox', { name: /内网/ }).selectOption('address');
+    await expect(columns.getByRole('combobox', { name: /公网/ })).toHaveValue('ignore');
+    await columns.getByRole('combobox', { name: /密码/ }).selectOption('ignore');
+    await dialog().locator('button[type=submit]').click();
+    await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
+    await expect(page.locator('[data-path="hosts.0.address"]')).toHaveValue('10.0.0.1');
+  });
+}

@@ -1,0 +1,71 @@
+import { expect, type Page, test } from '@playwright/test';
+import { planToYaml } from '../../lib/plan/document/plan-yaml';
+import { samplePlan } from '../../lib/plan/samples';
+import { type RunningConsole, startConsole } from '../testing/console';
+import { answerMeasure, createOwner, importPlan, pageErrors, planAddress } from '../testing/journey';
+import { axeOn, picture, picturesOf } from '../testing/looks';
+
+/** The manual as Slipway serves it, for sites without Internet access. */
+test.describe.configure({ mode: 'serial' });
+
+let running: RunningConsole;
+let page: Page;
+let errors: string[];
+const title = () => page.getByRole('heading', { level: 1 });
+
+test.beforeAll(async ({ browser }) => {
+  running = await startConsole();
+  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+  await answerMeasure(page);
+  errors = pageErrors(page);
+  await createOwner(page, running.ownerLink);
+});
+test.afterAll(() => running.stop(page));
+
+test('the bar leads to the manual, whose pages have their pictures and follow the language', async () => {
+  await page.getByRole('link', { name: 'Manual', exact: true }).click();
+  await page.getByRole('navigation', { name: 'Manual contents' }).getByRole('link', { name: 'Quick start' }).click();
+  await expect(title()).toHaveText('Quick start');
+  const image = page.getByRole('article').getByRole('img').first();
+  await image.scrollIntoViewIfNeeded();
+  await expect.poll(() => image.evaluate((element: HTMLImageElement) => element.naturalWidth)).toBeGreaterThan(0);
+  const titles: (string | null)[] = [];
+  await picturesOf(page, 'manual', async () => void titles.push(await title().textContent()));
+  expect(titles).toEqual(['Quick start', '快速开始']);
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+    expect((await axeOn(page).analyze()).violations).toEqual([]);
+  }
+});
+
+test('a search leads to a section', async () => {
+  await page.getByRole('searchbox', { name: 'Search the manual' }).fill('rollback');
+  await page.keyboard.press('Enter');
+  await expect(title()).toHaveText('Results for “rollback”');
+  await picture(page, 'manual-search');
+  await page.getByRole('link', { name: 'Upgrade Kubernetes › Rollback' }).click();
+  await expect(page.getByRole('heading', { name: 'Rollback' })).toBeInViewport();
+  await picture(page, 'manual-section');
+  expect(errors).toEqual([]);
+});
+
+test('a finding links to its page', async () => {
+  const plan = samplePlan((each) => {
+    each.kubernetes.overrides.kubeadm = 'kind: Nonsense';
+    for (const host of each.hosts) host.ssh.credential = '';
+  });
+  await importPlan(page, running.url, planToYaml(plan));
+  await page.goto(`${planAddress(page)}/review`);
+  const link = page.locator('a[href="/manual/install/overrides"]').first();
+  await link.scrollIntoViewIfNeeded();
+  await picture(page, 'manual-finding');
+  const opened = page.context().waitForEvent('page');
+  await link.click();
+  await expect((await opened).getByRole('heading', { level: 1 })).toHaveText('Overrides');
+});
+
+test('nothing but the manual is served', async () => {
+  for (const address of ['develop/testing', 'start/none', '..%2F..%2FREADME', 'images/..%2F..%2Fpackage.json'])
+    expect((await page.request.get(`${running.url}/manual/${address}`)).status(), address).toBe(404);
+});

@@ -1,0 +1,107 @@
+import { expect, type Page, test } from '@playwright/test';
+import { planFromYaml } from '../../lib/plan/document/plan-yaml';
+import { type RunningConsole, startConsole } from '../testing/console';
+import { answerMeasure, createOwner, importPlan, newCredential, openStep, pageErrors, saved } from '../testing/journey';
+import { axeOn, picturesOf } from '../testing/looks';
+
+/** Whom the console asks for packages and images: measured, chosen, and a table of one's own. */
+test.describe.configure({ mode: 'serial' });
+
+const plan = `schemaVersion: 3
+name: mirrors
+hosts:
+  - {name: node-1, address: 10.77.2.11, roles: [control-plane, etcd, worker, gateway, build]}
+entry:
+  api: {kind: host}
+  application: {kind: none}
+artifacts: {kind: online}
+`;
+let running: RunningConsole;
+let page: Page;
+let errors: string[];
+
+test.beforeAll(async ({ browser }) => {
+  running = await startConsole();
+  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+  errors = pageErrors(page);
+  await createOwner(page, running.ownerLink);
+  await answerMeasure(page, {
+    questions: 4,
+    measured: [
+      { name: 'china', answered: 4, milliseconds: 412 },
+      { name: 'original', answered: 3, milliseconds: 8000 },
+    ],
+  });
+  await importPlan(page, running.url, plan);
+});
+test.afterAll(() => running.stop(page));
+test.afterEach(() => {
+  expect(errors).toEqual([]);
+});
+
+/** By its first words: what stands below a choice may name another one. */
+const source = (name: string) =>
+  page.getByRole('group', { name: 'Download sources' }).getByRole('radio', { name: new RegExp(`^${name}`) });
+const addresses = (origin: string) => page.locator(`[data-path="artifacts.sources.mirrors.${origin}"]`);
+
+async function accessible(): Promise<void> {
+  const { violations } = await axeOn(page).analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([]);
+}
+
+/** The plan's sources as the console stored them. */
+async function stored() {
+  await saved(page);
+  const planId = new URL(page.url()).pathname.split('/')[2];
+  const response = await page.request.get(`${running.url}/api/plans/${planId}/export?format=yaml`);
+  const { artifacts } = planFromYaml(await response.text()).plan ?? {};
+  return artifacts?.kind === 'online' ? artifacts.sources : undefined;
+}
+
+test('a new plan is measured by itself, and the quickest source is offered, not taken', async () => {
+  await openStep(page, 'Artifacts');
+  await expect(page.getByText('China is fastest from here')).toBeVisible();
+  await expect(page.getByText('3 of 4 responded')).toBeVisible();
+  await expect(source('Upstream sources')).toBeChecked();
+  await accessible();
+  await page.getByRole('button', { name: 'Use it' }).click();
+  await expect(source('China')).toBeChecked();
+  expect((await stored())?.mirrors['registry.k8s.io']?.at(-1)).toBe('https://registry.k8s.io');
+});
+
+test('a file with a mistake stays, with the mistake’s line; without it, it becomes the table', async () => {
+  await source('Custom').click();
+  await page.getByRole('button', { name: 'Paste' }).click();
+  const text = page.getByLabel('Mirrors as YAML');
+  await text.fill('registry.k8s.io: [https://harbor.corp.example/k8s]\ndl.k8s.io: [nexus.corp.example]\n');
+  await expect(page.getByText('Line 2, column 13')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Apply', exact: true })).toBeDisabled();
+  await text.fill('registry.k8s.io: [https://harbor.corp.example/k8s]\n');
+  await page.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect(addresses('registry.k8s.io')).toHaveValue('https://harbor.corp.example/k8s');
+  await expect(addresses('docker.io')).toHaveCount(0);
+});
+
+test('what is half typed is told at its field, stored all the same, and there after a reload', async () => {
+  await page.getByLabel('Another source').fill('https://dl.k8s.io/release');
+  await page.getByRole('button', { name: 'Add source' }).click();
+  await expect(addresses('dl.k8s.io')).toBeFocused();
+  await page.keyboard.type('nexus.corp');
+  await expect(page.getByText('The address nexus.corp can’t be used')).toBeVisible();
+  expect((await stored())?.mirrors['dl.k8s.io']).toEqual(['nexus.corp']);
+  await picturesOf(page, 'mirrors', () => expect(addresses('dl.k8s.io')).toHaveValue('nexus.corp'));
+  // A narrow page doesn't say in words that all is saved.
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await addresses('dl.k8s.io').fill('https://nexus.corp.example/k8s\nhttps://dl.k8s.io');
+  await expect(page.getByText('can’t be used')).toHaveCount(0);
+});
+
+test('a server gets a login by a stored password', async () => {
+  await page.getByRole('combobox', { name: 'Add a login for a server' }).click();
+  await page.getByRole('option', { name: 'harbor.corp.example' }).click();
+  const login = page.getByRole('listitem', { name: 'Login for harbor.corp.example' });
+  await login.getByLabel('User').fill('pull');
+  await newCredential(page, { name: 'harbor', password: 'pull only 7' }, login.getByRole('combobox'));
+  await accessible();
+  expect((await stored())?.logins).toEqual({ 'harbor.corp.example': { user: 'pull', credential: 'harbor' } });
+});

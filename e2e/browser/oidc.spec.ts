@@ -1,0 +1,115 @@
+import { type Browser, expect, type Page, test } from '@playwright/test';
+import { freePort, type RunningConsole, startConsole } from '../testing/console';
+import { answerMeasure, createOwner, owner } from '../testing/journey';
+import { axeOn, picturesOf } from '../testing/looks';
+import { client, startOidcServer } from '../testing/oidc-server';
+
+/** People sign in by a real OpenID provider; the console decides who gets in, and with which role. */
+test.describe.configure({ mode: 'serial' });
+
+const people = {
+  olga: { email: owner.email, email_verified: true, name: 'Olga' },
+  wei: { email: 'wei@example.test', email_verified: true, name: 'Wei', groups: ['staff', 'ops'] },
+  eve: { email: 'eve@elsewhere.test', email_verified: true, name: 'Eve' },
+  mallory: { email: owner.email, email_verified: false, name: 'Mallory' },
+  ann: { name: 'Ann', groups: ['ops'] },
+};
+
+let issuer: string;
+let closeProvider: (() => Promise<void>) | undefined;
+let running: RunningConsole;
+let browser: Browser;
+
+test.beforeAll(async ({ browser: given }) => {
+  browser = given;
+  issuer = `http://127.0.0.1:${await freePort()}`;
+  running = await startConsole({
+    SLIPWAY_OIDC_ISSUER: issuer,
+    SLIPWAY_OIDC_CLIENT_ID: client.id,
+    SLIPWAY_OIDC_CLIENT_SECRET: client.secret,
+    SLIPWAY_OIDC_NAME: 'Example ID',
+    SLIPWAY_OIDC_ROLES: 'ops=operator',
+  });
+});
+test.afterAll(async () => {
+  await running?.stop();
+  await closeProvider?.();
+});
+
+/** In a browser of its own, at the sign-in page. */
+async function visitor(path = '/sign-in'): Promise<Page> {
+  const context = await browser.newContext({ reducedMotion: 'reduce' });
+  // The provider's pages want a font from elsewhere.
+  await context.route(
+    (address) => address.hostname !== '127.0.0.1',
+    (route) => route.abort(),
+  );
+  const page = await context.newPage();
+  await page.goto(`${running.url}${path}`);
+  return page;
+}
+
+/** Signs in at the provider as one of its people. */
+async function signInAs(login: keyof typeof people, path?: string): Promise<Page> {
+  const page = await visitor(path);
+  await page.getByRole('button', { name: 'Sign in with Example ID' }).click();
+  await page.getByPlaceholder('Enter any login').fill(login);
+  await page.getByPlaceholder('and password').fill('any');
+  await page.getByRole('button', { name: 'Sign-in' }).click();
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await page.waitForURL((url) => url.origin === running.url);
+  return page;
+}
+
+test('a provider that is away is said, and asked again at the next try', async () => {
+  const page = await visitor();
+  await page.getByRole('button', { name: 'Sign in with Example ID' }).click();
+  await expect(page.getByText('Slipway can’t reach Example ID;')).toBeVisible();
+  closeProvider = await startOidcServer(issuer, running.url, people);
+});
+
+test('the first account is the owner’s, by the link of the start', async () => {
+  const page = await signInAs('wei');
+  await expect(page.getByText('Create the first one with the link')).toBeVisible();
+  const first = await visitor();
+  await answerMeasure(first);
+  await createOwner(first, running.ownerLink);
+});
+
+test('a person with an account signs in by the provider, and goes where they wanted to', async () => {
+  const page = await signInAs('olga', '/settings/audit-log');
+  await page.waitForURL(`${running.url}/settings/audit-log`);
+  await expect(page.getByRole('row', { name: /Signed in/ }).first()).toContainText('Example ID');
+});
+
+test('a group gives an account with its role; the next sign-in is the same one', async () => {
+  for (const _time of [1, 2]) {
+    const page = await signInAs('wei');
+    await page.waitForURL(/\/plans$/);
+    await page.getByRole('button', { name: 'Account of Wei' }).click();
+    await expect(page.getByText('wei@example.test · operator')).toBeVisible();
+  }
+  const page = await signInAs('olga', '/settings/people');
+  await expect(page.getByRole('row', { name: /wei@example.test/ })).toHaveCount(1);
+});
+
+test('others are told why they don’t get in', async () => {
+  await expect((await signInAs('eve')).getByText('You have no account here.')).toBeVisible();
+  await expect((await signInAs('mallory')).getByText('hasn’t verified your email address')).toBeVisible();
+  await expect((await signInAs('ann')).getByText('sent no email address')).toBeVisible();
+  const page = await visitor();
+  await page.getByRole('button', { name: 'Sign in with Example ID' }).click();
+  await page.getByRole('link', { name: 'Cancel' }).click();
+  await page.waitForURL((url) => url.origin === running.url);
+  await expect(page.getByText('refused the sign-in, or it was cancelled there')).toBeVisible();
+  await picturesOf(page, 'sign-in-provider', () => expect(page.getByText('Example ID').first()).toBeVisible());
+  expect((await axeOn(page).analyze()).violations).toEqual([]);
+});
+
+test('the password still works', async () => {
+  const page = await visitor();
+  await page.getByLabel('Email').fill(owner.email);
+  await page.getByLabel('Password').fill(owner.password);
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
+  await page.waitForURL(/\/plans$/);
+});

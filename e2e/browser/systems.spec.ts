@@ -1,0 +1,65 @@
+import { expect, type Page, test } from '@playwright/test';
+import { type RunningConsole, startConsole } from '../testing/console';
+import { createOwner, importPlan, openStep, pageErrors, reload, saved } from '../testing/journey';
+import { axeOn, picture } from '../testing/looks';
+
+/** The editor's fields for hosts as sites have them: a data disk, cgroup v1, and packages from an ISO. */
+test.describe.configure({ mode: 'serial' });
+
+const plan = `schemaVersion: 3
+name: kylin
+hosts:
+  - {name: node-1, address: 10.77.2.11, roles: [control-plane, etcd, worker, gateway, build]}
+entry:
+  api: {kind: host}
+  application: {kind: none}
+`;
+
+let running: RunningConsole;
+let page: Page;
+let errors: string[];
+
+test.beforeAll(async ({ browser }) => {
+  running = await startConsole();
+  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+  errors = pageErrors(page);
+  await createOwner(page, running.ownerLink);
+  await importPlan(page, running.url, plan);
+});
+test.afterAll(() => running.stop(page));
+test.afterEach(async () => {
+  expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
+  expect(errors).toEqual([]);
+});
+
+const field = (label: string) => page.getByLabel(label, { exact: true });
+
+test('a data folder is judged at its field, and a disk to format needs a confirmation', async () => {
+  await openStep(page, 'Hosts');
+  await field('Data folder').fill('/etc/data');
+  await expect(page.getByText('/etc/data can’t be the data folder').first()).toBeVisible();
+  await field('Data folder').fill('/data');
+  await page.getByRole('listitem', { name: 'node-1' }).locator('button[aria-expanded]').last().click();
+  await field('Empty disk to format for it').fill('/dev/vdb');
+  await expect(page.getByText('/dev/vdb on node-1 will be formatted').first()).toBeVisible();
+  await field('Data folder').scrollIntoViewIfNeeded();
+  await picture(page, 'systems-data-folder');
+});
+
+test('cgroup v1 and named repositories are saved', async () => {
+  const cgroup = page.getByRole('checkbox', { name: 'Allow cgroup v1' });
+  const repositories = field('Package repositories and ISOs');
+  const lines = 'kylin-v10 /mnt/kylin\nuos-20 deb https://mirror.example/uos fou main';
+  await openStep(page, 'Kubernetes');
+  await cgroup.check();
+  await openStep(page, 'Artifacts');
+  await repositories.pressSequentially('kylin-v10 mnt');
+  await expect(page.getByText('A package repository of kylin-v10 can’t be used').first()).toBeVisible();
+  await repositories.fill(lines);
+  await saved(page);
+  await reload(page);
+  await expect(repositories).toHaveValue(lines);
+  await picture(page, 'systems-repositories');
+  await openStep(page, 'Kubernetes');
+  await expect(cgroup).toBeChecked();
+});
