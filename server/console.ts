@@ -75,7 +75,7 @@ async function openDatabase(environment: Environment, closings: Closings): Promi
   const closeConnections = () => Promise.all([closeDb(), closePool()]);
   if (environment.DATABASE_URL) {
     const { release, failed } = await lockExternalDatabase(environment.DATABASE_URL);
-    closings.add('lock of the database', release);
+    closings.add('database lock', release);
     closings.add('connections', closeConnections);
     setDatabaseUrl(environment.DATABASE_URL);
     return { failed };

@@ -13,7 +13,7 @@ export function consoleVariables(environment: Readonly<Record<string, string | u
 /** As systemd.exec describes EnvironmentFile=: nothing is expanded, and a backslash keeps what follows it. */
 export function environmentText(variables: Variables): string {
   const lines = Object.entries(variables).map(([name, value]) => `${name}="${value.replace(/["\\`$]/g, '\\$&')}"\n`);
-  return `# The console's variables, as ./slipway help lists them. After a change: systemctl restart slipway\n${lines.join('')}`;
+  return `# Slipway's environment variables (see ./slipway help). After a change: systemctl restart slipway\n${lines.join('')}`;
 }
 
 /** Reads what `environmentText` wrote, or a file written by hand, with or without quotes. */

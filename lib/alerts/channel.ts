@@ -32,7 +32,8 @@ const common = {
     .optional()
     .meta({ description: 'Slipway’s address in links. By default SLIPWAY_URL, or else the address of this request' }),
   secret: z.string().max(1000).optional().meta({
-    description: 'Signing secret or SMTP password. If left out, the stored one stays while the destination is the same',
+    description:
+      'Signing secret or SMTP password. If omitted, the stored value is kept as long as the destination is unchanged',
   }),
 };
 
@@ -40,7 +41,7 @@ export const channelSchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.enum(httpKinds),
     ...common,
-    url: httpUrl('alert-url').optional().meta({ description: 'If left out, the stored one stays' }),
+    url: httpUrl('alert-url').optional().meta({ description: 'If omitted, the stored URL is kept' }),
   }),
   z.object({
     kind: z.literal('smtp'),

@@ -17,7 +17,7 @@ export function silenceOf(stream: Duplex, port: number, host: string, withinMs: 
       resolve(found);
     };
     stream.on('error', (error) => end(error.message));
-    stream.on('close', () => end('connected, then closed without a word'));
+    stream.on('close', () => end('connected, then closed without a response'));
     if (!tlsPorts.includes(port)) {
       stream.once('data', () => end(''));
       stream.write(`GET / HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n\r\n`);

@@ -54,7 +54,7 @@ export function serverCertificateEnd(stream: Duplex): Promise<number> {
       socket.destroy();
       stream.destroy();
       if (certificate) resolve(Date.parse(certificate.validTo));
-      else reject(error ?? new Error('the server showed no certificate'));
+      else reject(error ?? new Error('the server presented no certificate'));
     };
     const timer = setTimeout(() => end(new Error(`no TLS handshake in ${handshakeMs / 1000} s`)), handshakeMs);
     socket.once('secureConnect', () => end(null));

@@ -8,7 +8,7 @@ code=0
 curl -s --noproxy '*' -o /dev/null -m 5 --cacert "$certificates"/ca.crt --cert "$certificates"/healthcheck-client.crt --key "$certificates"/healthcheck-client.key \
   "https://${addresses%% *}:2379/version" || code=$?
 # No curl, or it can't read the certificates: then nothing that follows would be etcd's answer.
-case $code in 26 | 58 | 77 | 127) echo "curl ends with $code: no etcd certificates in $certificates, or no curl" >&2; exit 42 ;; esac
+case $code in 26 | 58 | 77 | 127) echo "curl exited with code $code: the etcd certificates are missing from $certificates, or curl is not installed" >&2; exit 42 ;; esac
 . lib/runbook/kubernetes/etcd.sh
 ask() {
   local said

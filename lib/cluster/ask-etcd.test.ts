@@ -26,7 +26,7 @@ it('without a majority etcd lists no members: the plan’s are shown, and a sile
 
 it('a member that the plan doesn’t know was not asked, so that its vote isn’t counted', () => {
   const [stranger] = parseEtcd('member voter https://10.0.0.99:2380\n', addresses);
-  expect(stranger).toMatchObject({ votes: false, found: 'not asked' });
+  expect(stranger).toMatchObject({ votes: false, found: 'not queried' });
 });
 
 it('asks every member, and changes nothing', () => {

@@ -24,7 +24,7 @@ export function parseEtcd(stdout: string, addresses: string[]): EtcdMember[] {
   const members = listed.length > 0 ? listed : addresses.map((address) => ({ learner: false, address }));
   return members.map(({ address, learner }) => {
     const own = said.get(address);
-    return { address, learner, votes: own?.votes === true && !learner, found: own ? own.found : 'not asked' };
+    return { address, learner, votes: own?.votes === true && !learner, found: own ? own.found : 'not queried' };
   });
 }
 

@@ -67,7 +67,7 @@ describe('before an act starts', () => {
 
   it('starts nothing beside something that can not be stopped', () => {
     act(ref.runId, 'kubelet/node-1', 1, 'started');
-    expect(() => end('kubelet-node-1-1')).toThrow('still runs');
+    expect(() => end('kubelet-node-1-1')).toThrow('is still running');
   });
 
   it('does so only once the fence was taken and the act is known to be new', () => {

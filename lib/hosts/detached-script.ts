@@ -14,7 +14,7 @@ const safe = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 
 /** Refuses what could be anything but one name of a file, and returns it. */
 function name(text: string): string {
-  if (!safe.test(text) || text.includes('..')) throw new Error(`not a name that can be a folder's: ${text}`);
+  if (!safe.test(text) || text.includes('..')) throw new Error(`invalid folder name: ${text}`);
   return text;
 }
 

@@ -11,5 +11,5 @@ for other in "$home"/runs/*/*/*; do
   left=slipway-${run:0:8}-${step//\~/-}-${other##*/}.service
   [ "$(systemctl show -p LoadState -- "$left")" = LoadState=loaded ] || continue
   systemctl stop -- "$left" 9>&- < /dev/null
-  ! systemctl is-active --quiet -- "$left" || { echo "$left of an earlier attempt still runs and can't be stopped" >&2; exit 1; }
+  ! systemctl is-active --quiet -- "$left" || { echo "Unit $left from an earlier attempt is still running and can't be stopped" >&2; exit 1; }
 done

@@ -125,7 +125,7 @@ export class JumpHosts {
 
   async #signIn(chain: readonly HopTarget[], options: HopOptions, signal: AbortSignal): Promise<Hop> {
     const target = chain.at(-1);
-    if (!target) throw new RangeError('a way through no hop');
+    if (!target) throw new RangeError('the jump host chain is empty');
     const values = ownValues(chain);
     const earlier = chain.slice(0, -1);
     const before = earlier.length > 0 ? await this.way(earlier, { ...options, values: {}, signal }) : null;

@@ -48,6 +48,6 @@ export function readyMark(nonce: string): string {
 /** What goes to the loader's stdin before the script's own stdin. */
 export function scriptHeader(nonce: string, script: string): Buffer {
   const bytes = Buffer.from(script.endsWith('\n') ? script : `${script}\n`);
-  if (bytes.includes(0)) throw new Error('a script cannot hold a NUL byte');
+  if (bytes.includes(0)) throw new Error('a script cannot contain a NUL byte');
   return Buffer.concat([Buffer.from(`${nonce}\n${bytes.length}\n`), bytes]);
 }

@@ -172,7 +172,7 @@ export class ApiClient {
 function direct(kubeconfig: string): KubeConfig {
   const config = new (library().KubeConfig)();
   config.loadFromString(kubeconfig);
-  if (!config.getCurrentCluster()) throw new Error('the kubeconfig names no current cluster');
+  if (!config.getCurrentCluster()) throw new Error('the kubeconfig has no current cluster');
   return config;
 }
 

@@ -22,7 +22,7 @@ export class Failover<Way> {
    * @throws what the last way failed for
    */
   async use<T>(work: (way: Way) => Promise<T>, next: (error: unknown, way: Way) => boolean = () => true): Promise<T> {
-    let failure: unknown = new Error('there is no way to try');
+    let failure: unknown = new Error('no endpoint is available');
     const first = this.#last;
     for (const way of [...this.#ways.slice(first), ...this.#ways.slice(0, first)]) {
       try {

@@ -14,7 +14,7 @@ export function throughTunnel(kubeconfig: string, port: number): KubeConfig {
   const config = byItsOwnName();
   config.loadFromString(kubeconfig);
   const current = config.getCurrentCluster();
-  if (!current) throw new Error('the kubeconfig names no current cluster');
+  if (!current) throw new Error('the kubeconfig has no current cluster');
   const { host, hostname, pathname } = new URL(current.server);
   const name = current.tlsServerName ?? (isIP(hostname.replace(/^\[|\]$/g, '')) ? 'kubernetes' : hostname);
   // Callers add a path that begins with a slash.

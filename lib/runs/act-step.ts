@@ -36,7 +36,7 @@ export async function actStep(context: StepContext): Promise<void> {
     case 'killed':
       throw new StepFailure('act', 'killed', { command: end.signal });
     case 'vanished':
-      await context.say(`${context.step.host} doesn't know this act any more (it was restarted); looking what it left`);
+      await context.say(`${context.step.host} was restarted and no longer runs this step; checking the current state`);
       return context.move('observing');
   }
 }

@@ -203,7 +203,7 @@ describe('drive', () => {
     const said = (await run.lines()).filter((line) => line.text.includes('connection to n1')).map((line) => line.text);
     expect(said).toEqual([
       'connection to n1 lost (connection-lost); trying again',
-      expect.stringMatching(/^connection to n1 back after \d\.\d s$/),
+      expect.stringMatching(/^connection to n1 restored after \d\.\d s$/),
     ]);
   });
 
@@ -280,7 +280,7 @@ describe('drive', () => {
         [run.runId, number],
       );
       await run.drive();
-      return (await run.lines()).filter(({ text }) => text.startsWith('the console was restarted')).length;
+      return (await run.lines()).filter(({ text }) => text.startsWith('Slipway was restarted')).length;
     };
     expect(await again('queued', 2)).toBe(0);
     expect(await again('running', 3)).toBe(1);

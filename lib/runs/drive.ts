@@ -81,7 +81,7 @@ export async function drive(engine: Engine, runId: string, options: DriveOptions
   };
   const watch = new ClusterWatch(context, run.runbook);
   try {
-    if (driven && run.lastSeq > 0) say('', 'the console was restarted or replaced; going on from what is stored');
+    if (driven && run.lastSeq > 0) say('', 'Slipway was restarted or replaced; resuming from the saved state');
     const state = await new Driver(context, run.runbook, over, watch).run(options.onControl);
     if (state !== null) return { kind: 'finished', state };
   } catch (error) {
@@ -134,7 +134,7 @@ class Driver {
           if (finished) return finished;
           continue;
         }
-        for (const id of moves.stop) this.#active.get(id)?.cancel.abort(new Error('cancelled by a person'));
+        for (const id of moves.stop) this.#active.get(id)?.cancel.abort(new Error('cancelled by a user'));
         const left = this.#context.firstChange.look(attempts, [...moves.resume, ...moves.start]);
         if (left) this.#active.get(left)?.cancel.abort(new Error('nothing was changed'));
         for (const id of [...moves.resume, ...moves.start])
@@ -168,7 +168,7 @@ class Driver {
     const attempt = attempts.findLast((each) => each.stepId === stepId);
     if (!step || !attempt) return;
     const cancel = new AbortController();
-    if (cancelled) cancel.abort(new Error('cancelled by a person'));
+    if (cancelled) cancel.abort(new Error('cancelled by a user'));
     const done = this.#execute(step, attempt, cancel.signal)
       .catch((error: unknown) => this.#over.abort(error))
       .finally(() => {
@@ -266,6 +266,6 @@ async function loadRun(engine: Engine, runId: string) {
     [runId],
   );
   const row = rows[0];
-  if (!row) throw new Error(`run ${runId} is gone`);
+  if (!row) throw new Error(`run ${runId} no longer exists`);
   return { ...row, runbook: runbookSchema.parse(row.runbook), bundleFolder: row.folder ?? '' };
 }

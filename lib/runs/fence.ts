@@ -4,7 +4,7 @@ import { inTransaction } from '@/lib/store/in-transaction';
 /** Another driver has taken this run over: a driver that gets this must stop touching anything. */
 export class FencedError extends Error {
   constructor(runId: string, fence: number) {
-    super(`run ${runId} was taken over: fence ${fence} is old`);
+    super(`run ${runId} was taken over: fencing token ${fence} is stale`);
     this.name = 'FencedError';
   }
 }

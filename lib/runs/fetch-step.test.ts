@@ -71,7 +71,7 @@ it('says in the log which source is slow, and whether another one is asked', asy
   };
   expect(await run.drive()).toMatchObject({ state: 'succeeded' });
   const said = (await run.lines()).map(({ text }) => text);
-  expect(said).toContain('runc.amd64: mirror.example sends only 1.2 kB/s, the next source is asked');
+  expect(said).toContain('runc.amd64: mirror.example sends only 1.2 kB/s, trying the next source');
   expect(said).toContain('runc.amd64: github.com sends only 0.1 kB/s, and no other source has it');
 });
 

@@ -13,7 +13,7 @@ export async function fetchStep(context: StepContext): Promise<void> {
   if (context.state === 'observing') {
     const missing = await downloads.missing(files);
     if (missing.length > 0) return context.move('uploading');
-    await context.say('the console has every file already');
+    await context.say('all files are already downloaded');
     await drive.log.flush();
     return context.move('satisfied');
   }
@@ -30,7 +30,7 @@ export async function fetchStep(context: StepContext): Promise<void> {
         onSlow: ({ path, url, bytesPerSecond, left }) => {
           const speed = `${path}: ${new URL(url).host} sends only ${(bytesPerSecond / 1000).toFixed(1)} kB/s`;
           void context
-            .say(`${speed}, ${left ? 'the next source is asked' : 'and no other source has it'}`)
+            .say(`${speed}, ${left ? 'trying the next source' : 'and no other source has it'}`)
             .catch(() => {});
         },
       })

@@ -62,14 +62,14 @@ export class Patience {
     for (;;) {
       try {
         await this.#hosts.script(host, 'true', { deadlineMs: 10_000, signal });
-        this.#say(host, `connection to ${host} back after ${((Date.now() - since) / 1000).toFixed(1)} s`);
+        this.#say(host, `connection to ${host} restored after ${((Date.now() - since) / 1000).toFixed(1)} s`);
         return;
       } catch (error) {
         if (!(error instanceof HostFailure) || !error.retryable) throw error;
         if (Date.now() - since > this.#limits.patienceMs) {
           this.#say(
             host,
-            `${host} stayed away for ${Math.round(this.#limits.patienceMs / 1000)} s (${error.code}); giving up`,
+            `${host} was unreachable for ${Math.round(this.#limits.patienceMs / 1000)} s (${error.code}); giving up`,
           );
           throw error;
         }

@@ -34,6 +34,6 @@ export async function keepSnapshot(context: StepContext, about: Record<string, s
     }
   });
   const size = `${(kept.bytes / 1_000_000).toFixed(1)} MB`;
-  await context.say(`the console has the snapshot, sealed: ${size}, and its checksum is the one that was sent with it`);
+  await context.say(`Slipway stored the encrypted snapshot (${size}) and verified its checksum`);
   if (keeps.newest !== null) await dropOldSnapshots(drive.planId, of, keeps.newest);
 }

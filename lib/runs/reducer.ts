@@ -38,7 +38,9 @@ export function currentAttempts(runbook: Runbook, attempts: AttemptFact[]): Map<
       throw new ContradictionError(`${attempt.stepId}: attempt ${attempt.number} after ${previous?.number ?? 'none'}`);
     const renewed = previous && isDone(previous.state) && renewable.has(attempt.stepId);
     if (previous && !renewed && previous.state !== 'failed' && previous.state !== 'cancelled')
-      throw new ContradictionError(`${attempt.stepId}: attempt ${attempt.number} beside one that is ${previous.state}`);
+      throw new ContradictionError(
+        `${attempt.stepId}: attempt ${attempt.number} exists while the previous attempt is ${previous.state}`,
+      );
     current.set(attempt.stepId, attempt);
   }
   for (const step of runbook.steps)

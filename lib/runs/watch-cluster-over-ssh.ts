@@ -25,7 +25,7 @@ export const watchClusterOverSsh: Engine['watchCluster'] = async (watch) => {
 
 function toExisting({ kubeconfig, hosts }: Watch, through: string): () => Promise<Duplex> {
   const server = serverOf(kubeconfig);
-  if (!server) throw new Error('the kubeconfig names no current cluster');
+  if (!server) throw new Error('the kubeconfig has no current cluster');
   const { host, port } = server;
   return through === '' ? () => connected(host, port) : () => hosts.forward(through, host, port);
 }

@@ -34,7 +34,7 @@ test('a job that was left comes back without a new one to wake its workers', asy
   let tries = 0;
   const stop = await workAtOnce(boss, preflightQueue, 2, async () => {
     tries += 1;
-    if (tries === 1) throw new Error('the console is stopping');
+    if (tries === 1) throw new Error('Slipway is stopping');
   });
   await boss.send(preflightQueue, {});
   await expect.poll(() => tries, { timeout: 10_000 }).toBe(2);

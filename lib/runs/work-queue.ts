@@ -83,7 +83,7 @@ export async function startWorking({ boss, url, engine, onError = () => {} }: Wo
     stop: async () => {
       clearInterval(timer);
       const ended = endWork();
-      stopping.abort(new Error('the console is stopping'));
+      stopping.abort(new Error('Slipway is stopping'));
       await Promise.allSettled([...driving, sweeping]);
       await ended;
       await lease.close();

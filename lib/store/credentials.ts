@@ -23,7 +23,7 @@ export const credentialInputSchema = z.object({
   service: z
     .enum(credentialServices)
     .optional()
-    .meta({ description: 'What a password is for. Absent: its first use decides' }),
+    .meta({ description: 'The service that a password is for. If omitted, its first use sets the service' }),
 });
 export type CredentialInput = z.infer<typeof credentialInputSchema>;
 /** What may be changed; an absent part stays as it is. `sudoPassword: null` removes it. */

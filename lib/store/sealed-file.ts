@@ -41,11 +41,11 @@ export function unsealing(password: string): Transform {
       if (decipher) return done(null, decipher.update(chunk));
       head = Buffer.concat([head, chunk]);
       if (head.length < headBytes) return done();
-      if (!head.subarray(0, magic.length).equals(magic)) return done(new Error('this is no sealed file'));
+      if (!head.subarray(0, magic.length).equals(magic)) return done(new Error('not a file encrypted by Slipway'));
       const { key, iv } = keyOf(password, head.subarray(magic.length, headBytes));
       decipher = createDecipheriv('aes-256-ctr', key, iv);
       done(null, decipher.update(head.subarray(headBytes)));
     },
-    flush: (done) => done(decipher ? null : new Error('this sealed file is cut off')),
+    flush: (done) => done(decipher ? null : new Error('the encrypted file is truncated')),
   });
 }

@@ -40,7 +40,7 @@ export async function addSnapshotFiles(
     await pipeline(await sealed(), createWriteStream(data, { mode: 0o600, flush: true }));
     const found = await sha256Of(createReadStream(data));
     if (found !== about.sealed.sha256)
-      throw new DamagedSnapshot(`the copy’s SHA-256 is ${found}, needed ${about.sealed.sha256}`);
+      throw new DamagedSnapshot(`the copy’s SHA-256 is ${found}, expected ${about.sealed.sha256}`);
     await writeFile(part, record, { mode: 0o600, flush: true });
     for (const file of [data, part]) giveToFolder(file);
     await rename(data, path.join(folder, `${id}.sealed`));

@@ -107,9 +107,9 @@ export async function newSnapshot(planId: string, of: StoredData): Promise<NewSn
       sealer.end();
       await written;
       if (bytes <= (withSum[of] ? sumBytes : 0) || !sum.digest().equals(tail))
-        throw new DamagedSnapshot(`${bytes} bytes arrived, and their checksum is not the one that was sent`);
+        throw new DamagedSnapshot(`received ${bytes} bytes, but their checksum does not match`);
       if (of === 'mysql' && !(await isWholeDump(file, password)))
-        throw new DamagedSnapshot(`${bytes} bytes arrived as they were sent, but they are no complete backup of MySQL`);
+        throw new DamagedSnapshot(`received ${bytes} bytes intact, but they are not a complete MySQL backup`);
       giveToFolder(file);
       const sealed = { bytes: (await stat(file)).size, sha256: sealedSum.digest('hex') };
       const told = { of, at, scheduled, bytes, sealed, about };

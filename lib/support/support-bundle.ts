@@ -44,7 +44,7 @@ export async function supportBundle(planId: string, cancelled: AbortSignal): Pro
   await Promise.all([
     collection.attempt('cluster', async () => {
       const { open } = await clusterOf(planId, plan);
-      if (!open) throw new Error('no install has made a cluster yet, or its kubeconfig is gone');
+      if (!open) throw new Error('the cluster is not installed yet, or its kubeconfig is missing');
       const { api, close } = await open();
       const wanted = { signal, rainbond: plan.rainbond.kind !== 'none', bySsh: bySsh.map((host) => host.name) };
       await collectApi(collection, api, wanted, found).finally(close);

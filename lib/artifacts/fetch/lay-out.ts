@@ -37,8 +37,8 @@ export async function layOut(
   for (const [path, text] of Object.entries(texts))
     wanted.set(path, { path, sha256: sha256Of(text), sizeBytes: Buffer.byteLength(text), content: { text } });
   const unreadable = parseSha256sums(linesOf([...wanted.values()]));
-  if ('line' in unreadable) throw new Error(`no path for a bundle: ${unreadable.found}`);
-  if (wanted.has(sumsFile)) throw new Error(`${sumsFile} is made here`);
+  if ('line' in unreadable) throw new Error(`invalid path in the bundle: ${unreadable.found}`);
+  if (wanted.has(sumsFile)) throw new Error(`${sumsFile} is reserved: Slipway generates it`);
   await onDisk(place(folder, wanted), folder, 0);
 }
 

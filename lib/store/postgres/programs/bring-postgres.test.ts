@@ -76,12 +76,12 @@ describe('bringPostgres', () => {
     [
       'lacks',
       { file: 'noarch/gone-1-0.conda', sha256: 'a'.repeat(64) },
-      'gone-1-0.conda: the answer was 404 Not Found',
+      'gone-1-0.conda: the server returned 404 Not Found',
     ],
     [
       'has changed',
       { file: 'noarch/icu-1-0.conda', sha256: 'b'.repeat(64) },
-      `icu-1-0.conda: found SHA-256 ${packages[1]?.sha256}, needed ${'b'.repeat(64)}`,
+      `icu-1-0.conda: found SHA-256 ${packages[1]?.sha256}, expected ${'b'.repeat(64)}`,
     ],
   ])('names the package that the mirror %s and the ways out, and leaves nothing behind', async (_what, one, cause) => {
     const refused = bringPostgres([folder], { ...options, lock: { id: '', packages: [...packages, one] } });

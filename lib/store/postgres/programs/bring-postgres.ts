@@ -136,7 +136,7 @@ export async function fetchPackage(
     throw new Error(`${url}: ${cause.message}`, { cause });
   });
   const found = createHash('sha256').update(archive).digest('hex');
-  if (found !== sha256) throw new Error(`${url}: found SHA-256 ${found}, needed ${sha256}`);
+  if (found !== sha256) throw new Error(`${url}: found SHA-256 ${found}, expected ${sha256}`);
   return archive;
 }
 

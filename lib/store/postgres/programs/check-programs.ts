@@ -16,7 +16,7 @@ export const programs = ['postgres', 'initdb', 'pg_dump', 'pg_restore', 'psql'];
 export async function checkPrograms(folder: string): Promise<void> {
   for (const name of programs) await access(path.join(folder, 'bin', name), constants.X_OK);
   const { stdout } = await run(path.join(folder, 'bin', 'postgres'), ['--version'], { env: postgresEnvironment });
-  if (!/ 18\.\d+/.test(stdout)) throw new Error(`found ${stdout.trim()}, needed version 18`);
+  if (!/ 18\.\d+/.test(stdout)) throw new Error(`found ${stdout.trim()}, expected version 18`);
 }
 
 export const hasPrograms = (folder: string): Promise<boolean> =>

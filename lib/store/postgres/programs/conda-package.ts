@@ -20,5 +20,5 @@ export async function unpackConda(archive: Buffer, into: string): Promise<void> 
   tar.stdin.end(files);
   const complaint = await text(tar.stderr);
   const [code] = await ended;
-  if (code !== 0) throw new Error(`tar ended with ${code}: ${complaint.trim()}`);
+  if (code !== 0) throw new Error(`tar exited with code ${code}: ${complaint.trim()}`);
 }

@@ -52,7 +52,7 @@ describe('download', () => {
 
   it('takes a refusal at its word', async () => {
     const { url, asked } = await serve(status(404));
-    await expect(download(url)).rejects.toThrow('the answer was 404 Not Found');
+    await expect(download(url)).rejects.toThrow('the server returned 404 Not Found');
     expect(asked).toHaveLength(1);
   });
 

@@ -32,7 +32,7 @@ export function downloader({ signal, silence = 30_000, pause = 1000 }: DownloadO
     const answer = await fetch(url, { dispatcher, signal });
     if (answer.ok) return Buffer.from(await answer.arrayBuffer());
     await answer.body?.cancel();
-    const said = `the answer was ${answer.status} ${answer.statusText}`;
+    const said = `the server returned ${answer.status} ${answer.statusText}`;
     throw answer.status < 500 ? new Refusal(said) : new Error(said);
   };
   /** A connection that breaks or stays silent, and a server that fails, are tried three times. */

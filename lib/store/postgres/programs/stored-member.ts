@@ -9,7 +9,8 @@ export function storedMember(zip: Buffer, start: string, end: string): Buffer {
     const next = extras + zip.readUInt16LE(entry + 30) + zip.readUInt16LE(entry + 32);
     const name = zip.toString('utf8', names, extras);
     if (name.startsWith(start) && name.endsWith(end)) {
-      if (zip.readUInt16LE(entry + 10) !== 0) throw new Error(`${name} is compressed in the ZIP, needed stored`);
+      if (zip.readUInt16LE(entry + 10) !== 0)
+        throw new Error(`${name} is compressed in the ZIP, expected an uncompressed entry`);
       const [, size, header] = numbersOf(zip, entry, extras) as [number, number, number];
       const content = header + 30 + zip.readUInt16LE(header + 26) + zip.readUInt16LE(header + 28);
       return zip.subarray(content, content + size);

@@ -15,13 +15,12 @@ export async function pointToZones(folder: string, lies: string, system = '/usr/
   // Another build, which has them elsewhere.
   if (!existsSync(path.join(folder, 'share/zoneinfo'))) return;
   const zones = existsSync(path.join(system, 'UTC')) ? system : path.join(lies, 'share/zoneinfo');
-  if (Buffer.byteLength(zones) > room)
-    throw new Error(`${lies} is longer than the ${room} bytes that PostgreSQL takes`);
+  if (Buffer.byteLength(zones) > room) throw new Error(`${lies} exceeds PostgreSQL's path limit of ${room} bytes`);
   for (const name of ['postgres', 'initdb']) {
     const file = path.join(folder, 'bin', name);
     const program = await readFile(file);
     const found = program.indexOf('/share/zoneinfo\0');
-    if (found < 0) throw new Error(`${file} names no folder of time zones`);
+    if (found < 0) throw new Error(`${file} contains no time zone path`);
     const start = program.lastIndexOf(0, found) + 1;
     program.fill(0, start, program.indexOf(0, found));
     program.write(zones, start);
