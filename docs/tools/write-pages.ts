@@ -4,7 +4,7 @@ import { commandsPage, environmentPage } from './command-pages';
 import { formatsPage } from './formats-page';
 import { planPage } from './plan-page';
 import { preflightPage } from './preflight-page';
-import { scenariosPage } from './scenarios-page';
+import { supportPage } from './support-page';
 import { troubleshootingPage } from './troubleshooting-page';
 
 /** Pages that are written from code and texts, below docs/. `npx tsx docs/tools/write-pages.ts` writes all; a test fails while one is out of date. */
@@ -14,7 +14,7 @@ export const writtenPages: Record<string, () => string> = {
   'reference/formats.md': formatsPage,
   'reference/plan.md': planPage,
   'reference/preflight.md': preflightPage,
-  'reference/scenarios.md': scenariosPage,
+  'reference/support.md': supportPage,
   'en/operate/troubleshooting.md': () => troubleshootingPage('en'),
   'zh/operate/troubleshooting.md': () => troubleshootingPage('zh'),
 };

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { withResults } from './support-page';
+
+const known = ['smoke', 'nfs', 'mysql-pair'];
+const page = (cells: string) =>
+  `| A | Passed | No recorded pass |\n|---|---|---|\n| \`apply\` ${cells}\n| Untested | | |\n`;
+
+test('the record decides in which column a scenario is', () => {
+  const written = page('| `nfs` | `mysql-pair`, `smoke` |');
+  expect(withResults(written, known, { smoke: {}, 'mysql-pair': {} })).toBe(page('| `smoke`, `mysql-pair` | `nfs` |'));
+  expect(withResults(written, known, {})).toBe(page('| | `smoke`, `nfs`, `mysql-pair` |'));
+});
+
+test('a pass with the real Rainbond is marked until one with the stand-in replaces it', () => {
+  const [real, standIn] = [page('| `smoke` (real) | `nfs`, `mysql-pair` |'), page('| `smoke` | `nfs`, `mysql-pair` |')];
+  expect(withResults(standIn, known, { smoke: { with: ['real-rainbond'] } })).toBe(real);
+  expect(withResults(real, known, { smoke: {} })).toBe(standIn);
+});
+
+test('a scenario that no row names is reported, and so is a name that is no scenario', () => {
+  expect(() => withResults(page('| `smoke` | `nfs` |'), known, {})).toThrow(/to a row .*: mysql-pair$/);
+  expect(() => withResults(page('| `smoke` | `nsf` |'), known, {})).toThrow('unknown scenarios: nsf');
+});
