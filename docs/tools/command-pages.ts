@@ -38,6 +38,9 @@ const linked = (text: string) =>
     return `[${name}](${path.relative('reference', page)})`;
   });
 
+/** Starts a paragraph at each `--option:` description. */
+const withParagraphs = (text: string) => text.replaceAll(/ (--[\w-]+): /g, '\n\n`$1`: ');
+
 const escaped = (text: string) => text.replaceAll('|', '\\|').replaceAll('*', '\\*');
 
 /** `service install|status` names two commands, `backup FILE, restore FILE` too. */
@@ -64,7 +67,7 @@ export function commandsPage(): string {
     'The command is `./slipway` in a checkout and `slipway` after you install the package. Messages follow `LANG` or',
     '`--lang en|zh`.',
     '',
-    '| exit code | meaning |',
+    '| Exit code | Description |',
     '|---|---|',
     `| ${exitCodes.done} | Success, with no blocking findings |`,
     `| ${exitCodes.blocked} | A blocking finding or a failure, described in the output |`,
@@ -77,7 +80,7 @@ export function commandsPage(): string {
       '',
       ...callsOf(usage).map((call) => `    ${call.replace(' [--lang en|zh]', '')}`),
       '',
-      linked(about.replace('listed below', 'listed in docs/reference/environment.md')),
+      linked(withParagraphs(about).replace('listed below', 'listed in docs/reference/environment.md')),
       '',
     ]),
   ]
@@ -104,7 +107,7 @@ export function environmentPage(): string {
     'Slipway reads these variables at startup, and refuses to start with an invalid value or an unknown name.',
     '[The service](../en/admin/service.md#settings-and-data) stores them in `/etc/slipway.env`.',
     '',
-    '| variable | default | meaning | example |',
+    '| Variable | Default | Description | Example |',
     '|---|---|---|---|',
     ...rows,
     '',

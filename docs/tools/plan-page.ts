@@ -65,7 +65,7 @@ type Shape = {
 
 const code = (value: unknown) => `\`${JSON.stringify(value).replaceAll('|', '\\|')}\``;
 
-/** What a field may hold, in words. */
+/** The field's type, as shown on the page. */
 function typeOf(shape: Shape): string {
   if (shape.const !== undefined) return code(shape.const);
   if (shape.enum) return shape.enum.map(code).join(', ');
@@ -75,9 +75,9 @@ function typeOf(shape: Shape): string {
   if (choices) return [...new Set(choices.map(typeOf))].join(' or ');
   if (shape.type === 'array') return `list of ${shape.items?.properties ? 'objects' : typeOf(shape.items ?? {})}`;
   if (shape.type === 'integer' || shape.type === 'number') {
-    return `${shape.type === 'integer' ? 'whole number' : 'number'}, ${shape.minimum} to ${shape.maximum}`;
+    return `${shape.type === 'integer' ? 'integer' : 'number'}, ${shape.minimum} to ${shape.maximum}`;
   }
-  return { string: 'text', boolean: 'true or false', null: 'null' }[shape.type ?? ''] ?? 'object';
+  return { string: 'string', boolean: 'boolean', null: 'null' }[shape.type ?? ''] ?? 'object';
 }
 
 type Row = { field: string; value: string; byDefault: string; meaning: string };
@@ -96,7 +96,8 @@ function rowsOf(shape: Shape, at: string, comments: Map<string, string>): Row[] 
     if (name === 'kind' && field.const !== undefined) continue;
     const place = `${at}.${name}`;
     const meaning = comments.get(place);
-    if (!meaning) throw new Error(`${place} has no comment in the plan's schema. Needed: what the field means.`);
+    if (!meaning)
+      throw new Error(`${place} has no comment in the plan's schema. Add a doc comment that describes the field.`);
     const required = shape.required?.includes(name) && field.default === undefined;
     const plain = field.default === undefined || (typeof field.default === 'object' && field.default !== null);
     const kind = (field.default as { kind?: string } | null | undefined)?.kind;
@@ -110,7 +111,7 @@ function rowsOf(shape: Shape, at: string, comments: Map<string, string>): Row[] 
 function classOf(policy: Policy | undefined): string {
   if (!policy) return '';
   if (policy.class === 'operation') return `\`${policy.operation}\``;
-  if (policy.class === 'in-place') return policy.risk ? 'in place, as a risk' : 'in place';
+  if (policy.class === 'in-place') return policy.risk ? 'as a risk' : 'in place';
   return policy.from ? 'one way' : 'fixed';
 }
 
@@ -120,7 +121,7 @@ export function planPage(): string {
   const rows = rowsOf(shape, '', comments);
   const policies = new Map(listPolicies(planSchema));
   const table = (of: Row[]) => [
-    '| field | value | default | after install | meaning |',
+    '| Field | Type | Default | Change after install | Description |',
     '|---|---|---|---|---|',
     ...of.map(
       ({ field, value, byDefault, meaning }) =>
@@ -139,10 +140,11 @@ export function planPage(): string {
     'A plan is one YAML or JSON document. It refers to stored credentials and contains no secrets. You can edit it in Slipway,',
     'or use it as a file with the [commands](commands.md). See [Plans in git](../en/admin/plans-in-git.md).',
     '',
-    '- `[]` stands for every item of a list, `.*` for every key.',
-    '- `storage(external-nfs).server` exists when `storage.kind` is `external-nfs`.',
-    '- Without a default a field may be left out, unless it is required.',
-    '- [Change an installed cluster](../en/operate/change-a-cluster.md) explains "after install" and its exceptions. A class also covers the fields below it that have none.',
+    '- `[]` represents any item of a list, and `.*` any key of a map.',
+    '- `storage(external-nfs).server` applies only if `storage.kind` is `external-nfs`.',
+    '- Fields are optional unless the Default column shows "required".',
+    '- The "Change after install" column shows how a field can change on an installed cluster. If the cell is empty, the class of the parent field applies.',
+    '  [Change an installed cluster](../en/operate/change-a-cluster.md) explains the classes and their exceptions.',
     '',
     ...table(rows.filter(({ field }) => parts.includes(field))),
     ...nested.flatMap((part) => [

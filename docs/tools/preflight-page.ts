@@ -21,19 +21,19 @@ import { rowsOf } from '@/lib/preflight/planned-cells';
 import { gradesOf } from '@/lib/preflight/severities';
 import { type TestKind, testsOfChecks } from './tested-checks';
 
-/** What comparable installers check, or a reader would look for, and what this one doesn't: each with the reason. */
+/** Checks that comparable installers have, or that a reader might expect, and why Slipway omits them. */
 const notChecked: [what: string, why: string][] = [
   [
     'Object storage (S3) and backup targets',
-    'a plan has no such choice: nothing that the install sets up writes there. A check of something that the plan doesn’t name would be of nothing.',
+    'Plans don’t include these, and no installed component writes to them, so there is nothing to check.',
   ],
   [
-    'fsync under load (kURL runs six writers and a reader beside its measurement)',
-    '`disk.fsync` measures on all etcd hosts at once, without load of its own. On hosts that already work, such as those of an existing cluster, ten seconds of 300 writes a second would be felt by what runs there.',
+    'fsync under load (kURL runs six writers and one reader during its measurement)',
+    '`disk.fsync` measures all etcd hosts at the same time, without generating additional load. On hosts that are in use, such as the nodes of an existing cluster, 300 writes per second for ten seconds would affect running workloads.',
   ],
   [
-    'Pull time and rate of each image of an online install (OpenShift’s container-images-available)',
-    '`images.available` asks for manifests and fetches no layers: that takes the minutes that the install itself would take. What is really pulled is measured, with its time and MB/s: a layer of 8 MB to and from a registry outside (`registry.push-rate`, `registry.pull-rate`).',
+    'Pull time and rate of each image in an online install (OpenShift’s container-images-available)',
+    '`images.available` requests only manifests, because downloading the layers would take minutes, as it does in the install. For an external registry, preflight pushes and pulls an 8 MB layer and reports the time and rate in MB/s (`registry.push-rate`, `registry.pull-rate`).',
   ],
 ];
 
@@ -49,7 +49,7 @@ function textOf(namespace: string, key: string): string {
   return found;
 }
 
-/** A message without its values: each as its name in italics, and each choice between two texts as both. */
+/** Renders a message with each placeholder as its name in italics, and all alternatives of a choice in parentheses. */
 export function withoutValues(message: string): string {
   const say = (elements: MessageFormatElement[]): string =>
     elements
@@ -66,7 +66,7 @@ export function withoutValues(message: string): string {
             const options = [...new Set(Object.values(element.options).map(({ value }) => say(value).trim()))];
             const said = options.filter((option) => option !== '');
             if (said.length < 2 && options.length < 2) return said[0] ?? '';
-            return ` (${options.includes('') ? 'or ' : ''}${said.join(' / ')})`;
+            return ` (${said.join(' / ').replace(/^, /, '')})`;
           }
           default:
             return `*${element.value}*`;
@@ -80,7 +80,7 @@ const withRainbond = (plan: Plan): void => {
   plan.rainbond = rainbondSchema.parse({ kind: '6.x' });
 };
 
-/** Plans that each choose one thing more than the first one does. */
+/** The base plan, then variants that each enable one option. */
 const choices: [string, (plan: Plan) => void][] = [
   ['', () => {}],
   ['Rainbond', withRainbond],
@@ -91,13 +91,13 @@ const choices: [string, (plan: Plan) => void][] = [
     },
   ],
   [
-    'behind a jump host',
+    'jump host',
     (plan) => {
       for (const host of plan.hosts) host.ssh.via = [{ address: '10.0.0.9', port: 22, user: 'root', credential: '' }];
     },
   ],
   [
-    'online',
+    'online install',
     (plan) => {
       plan.artifacts = { ...plan.artifacts, kind: 'online' } as Plan['artifacts'];
     },
@@ -128,7 +128,7 @@ const choices: [string, (plan: Plan) => void][] = [
     },
   ],
   [
-    'NFS outside',
+    'external NFS',
     (plan) => {
       plan.storage = storageSchema.parse({ kind: 'external-nfs', server: '10.0.0.50', path: '/srv' });
     },
@@ -158,21 +158,21 @@ const choices: [string, (plan: Plan) => void][] = [
     },
   ],
   [
-    'MySQL outside',
+    'external MySQL',
     (plan) => {
       withRainbond(plan);
       plan.database = databaseSchema.parse({ kind: 'external', host: '10.0.0.51', credential: 'db', user: 'rainbond' });
     },
   ],
   [
-    'registry outside',
+    'external registry',
     (plan) => {
       withRainbond(plan);
       plan.registry = registrySchema.parse({ kind: 'external', address: 'registry.example:5000', credential: 'r' });
     },
   ],
   [
-    'Rainbond 5.17 with an etcd outside',
+    'Rainbond 5.17 with external etcd',
     (plan) => {
       plan.rainbond = rainbondSchema.parse({ kind: '5.17' });
       plan.etcd = etcdSchema.parse({ kind: 'external', endpoints: ['https://10.0.0.52:2379'], credential: 'e' });
@@ -192,7 +192,7 @@ const choices: [string, (plan: Plan) => void][] = [
       plan.dataFolder = '/data';
     },
   ],
-  ['host firewall turned off', (plan) => Object.assign(plan, { hostFirewall: 'disable' })],
+  ['host firewall disabled', (plan) => Object.assign(plan, { hostFirewall: 'disable' })],
   [
     'VIP',
     (plan) => {
@@ -204,14 +204,14 @@ const choices: [string, (plan: Plan) => void][] = [
 
 const roles: Plan['hosts'][number]['roles'] = [...roleSchema.options, ...serviceRoleSchema.options];
 
-/** Roles on whose hosts it looks, and the choices of a plan that make it look at all. */
+/** The roles that a check applies to, and the plan options that enable it. */
 function concerns(check: Check): string {
   const found = choices.map(([choice, change]) => {
     const plan = samplePlan((each) => {
       each.entry.api = { kind: 'host' };
       const [first] = each.hosts;
       if (!first) return;
-      // Two of each: some checks are about what the second does while the first doesn't.
+      // Two hosts per role: some checks test one host while the other is down.
       each.hosts = [...roles, ...roles].map((role, index) => ({
         ...structuredClone(first),
         ...{ name: `${role}-${index}`, address: `10.0.0.${20 + index}`, roles: [role] },
@@ -221,6 +221,7 @@ function concerns(check: Check): string {
     const context = { plan, facts: {}, bundle: null };
     return {
       choice,
+      rainbond: plan.rainbond.kind !== 'none',
       roles: rowsOf(check, { ...context, cluster: true }).flatMap((host): string[] =>
         host === apiRow ? ['the cluster'] : host.roles,
       ),
@@ -236,21 +237,28 @@ function concerns(check: Check): string {
   const [usual] = found;
   if (usual && usual.roles.length > 0) return hosts;
   const when = found.filter((each) => each.roles.length > 0).map(({ choice }) => choice);
+  // Several variants include Rainbond. If Rainbond alone enables the check, list only the exceptions.
+  if (when.includes('Rainbond')) {
+    const others = found.filter((each) => !each.rainbond && each.roles.length > 0).map(({ choice }) => choice);
+    const except = found.filter((each) => each.rainbond && each.roles.length === 0).map(({ choice }) => choice);
+    return `${hosts}; ${[...others, 'Rainbond'].join(', ')}${except.length > 0 ? ` (except with ${except.join(', ')})` : ''}`;
+  }
   if (when.length === 0)
-    throw new Error(`${check.id} looks at no host under any of the plans of docs/tools/preflight-page.ts: add one`);
+    throw new Error(`${check.id} applies to no host in any of the plans in docs/tools/preflight-page.ts: add one`);
   return `${hosts}; ${when.join(', ')}`;
 }
 
 const cell = (text: string): string => text.replaceAll('|', '\\|').replaceAll('<', '&lt;').replaceAll('\n', ' ');
 const kinds: TestKind[] = ['lab', 'lab (faked reading)', 'unit'];
+const kindWords: Record<TestKind, string> = { lab: 'lab', 'lab (faked reading)': 'lab (simulated)', unit: 'unit' };
 
-/** In the words of the pages. */
-const gradeWords: Record<Grade, string> = { block: 'can’t work', risk: 'risk', warn: 'warning', info: 'note' };
+/** Severities as the web interface names them. */
+const gradeWords: Record<Grade, string> = { block: 'blocking', risk: 'risk', warn: 'warning', info: 'note' };
 
 function rowOf(check: Check, tested: ReadonlySet<TestKind> | undefined): string {
   const text = (part: string) => textOf(`checks-${check.group}`, `${check.id}.${part}`);
   const grades = gradesOf(check.id);
-  if (!grades) throw new Error(`lib/preflight/severities.ts doesn't say what findings of ${check.id} can be`);
+  if (!grades) throw new Error(`lib/preflight/severities.ts has no severities for ${check.id}`);
   const columns = [
     `\`${check.id}\``,
     withoutValues(text('name')),
@@ -259,7 +267,10 @@ function rowOf(check: Check, tested: ReadonlySet<TestKind> | undefined): string 
     concerns(check),
     check.source,
     check.fix ? 'yes' : 'no',
-    kinds.filter((kind) => tested?.has(kind)).join(', '),
+    kinds
+      .filter((kind) => tested?.has(kind))
+      .map((kind) => kindWords[kind])
+      .join(', '),
   ];
   return `| ${columns.map(cell).join(' | ')} |`;
 }
@@ -278,7 +289,7 @@ export function preflightPage(): string {
     return [
       `## ${textOf('preflight', `groups.${group}`)}`,
       '',
-      '| id | looks at | needed | findings | hosts | source | fix | tested |',
+      '| ID | Check | Expected | Severity | Applies to | Source | Automatic fix | Tests |',
       '|---|---|---|---|---|---|---|---|',
       ...own.map((check) => rowOf(check, tested.get(check.id))),
       '',
@@ -293,22 +304,23 @@ export function preflightPage(): string {
     'the network between hosts or an external service. `./slipway preflight PLAN` runs the same checks from the',
     'command line.',
     '',
-    '- **needed**: the requirement. *Italics* stand for values from the plan or the host.',
-    '- **findings**: *can’t work* stops an install until it is fixed. A *risk* stops it until a user accepts it with a reason, which stays in',
-    '  the plan and on the run. A *warning* stops nothing and can be accepted too; a *note* needs no decision. A check without an answer is',
-    '  *not run*, with the reason, and never passed.',
-    '- **hosts**: the roles that the check applies to and, after the semicolon, the plan choices that enable it.',
-    '- **tested**: *lab*: a test reproduces the problem on a lab host. *lab (faked reading)*: the lab’s hosts are containers and can’t',
-    '  have the problem, so a test substitutes the output of such a host. *unit*: judged from recorded output.',
+    '- **Expected**: the requirement. *Italics* mark values from the plan or the host. Parentheses with slashes list alternatives that depend on the plan or the finding.',
+    '- **Severity**: a *blocking* finding prevents the install until it is fixed. A *risk* prevents it until a user accepts the risk with a reason, which is recorded in',
+    '  the plan and the run. A *warning* doesn’t prevent the install and can also be accepted. A *note* requires no action. A check that returns no result is',
+    '  reported as *not run*, with the reason. It never counts as passed.',
+    '- **Applies to**: the roles that the check applies to and, after the semicolon, the plan options that enable it.',
+    '- **Source**: where the requirement or threshold comes from.',
+    '- **Tests**: *lab* means that a test reproduces the problem on a lab host. *lab (simulated)* means that a test substitutes the output of an affected host,',
+    '  because lab hosts are containers and can’t have the problem. *unit* means that a test evaluates recorded output.',
     ...(unreal.length > 0
       ? [
           '',
-          `${counted(unreal.length, 'check')} ${unreal.length === 1 ? 'has' : 'have'} no real bad condition on the lab; ${unreal.filter(({ id }) => !tested.get(id)?.has('lab (faked reading)')).length} of them not even a faked one.`,
+          `For ${counted(unreal.length, 'check')}, no test reproduces the problem on a lab host. For ${unreal.filter(({ id }) => !tested.get(id)?.has('lab (faked reading)')).length} of these, there is no simulated lab test either.`,
         ]
       : []),
     '',
     ...groups,
-    '## What is not checked, and why',
+    '## What is not checked',
     '',
     ...notChecked.map(([what, why]) => `- **${what}**: ${why}`),
   ]

@@ -14,7 +14,7 @@ test('every check has a test that names it', () => {
   // It parses every test file.
 }, 0);
 
-test('of every check lib/preflight/severities.ts says what its findings can be, gravest first', () => {
+test('lib/preflight/severities.ts lists the severities of every check, most severe first', () => {
   expect(ids.filter((id) => gradesOf(id) === null)).toEqual([]);
   const order = ['block', 'risk', 'warn', 'info'];
   for (const id of ids) {
@@ -23,7 +23,7 @@ test('of every check lib/preflight/severities.ts says what its findings can be, 
   }
 });
 
-test('titles are found in tests, and rows of tables in theirs; calls that are no tests have none', () => {
+test('finds test titles, expands table rows and ignores other calls', () => {
   const text = `
     const names = ['c.one', 'c.two'] as const;
     test('a.one: says it', () => expect(checkOf('a.two: nothing')).toBe(1));
@@ -47,7 +47,7 @@ test('titles are found in tests, and rows of tables in theirs; calls that are no
   ]);
 });
 
-test('a message is told without its values', () => {
-  expect(withoutValues('≥ {needed, number} GiB{why, select, a { for A} other {}}')).toBe('≥ *needed* GiB (or for A)');
+test('renders placeholders by name, and every alternative of a choice', () => {
+  expect(withoutValues('≥ {needed, number} GiB{why, select, a { for A} other {}}')).toBe('≥ *needed* GiB (for A)');
   expect(withoutValues('{count, plural, one {# host} other {# hosts}}')).toBe('(*n* host / *n* hosts)');
 });

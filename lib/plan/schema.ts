@@ -20,7 +20,7 @@ export const roles = ['control-plane', 'etcd', 'worker', 'gateway', 'build'] as 
 export const roleSchema = z.enum(roles);
 export type Role = z.infer<typeof roleSchema>;
 
-/** Roles of the hosts that a service of the plan runs on. */
+/** Roles of hosts that run the plan's storage and database services. */
 export const serviceRoles = [
   'nfs-primary',
   'nfs-secondary',
@@ -34,13 +34,13 @@ export type ServiceRole = z.infer<typeof serviceRoleSchema>;
 
 /** A jump host; `port`, `user` and `credential` are its own. */
 export const hopSchema = z.object({
-  /** Address or name of the jump host. */
+  /** IP address or DNS name of the jump host. */
   address: z.string().default(''),
-  /** Port of its SSH server. */
+  /** SSH port of the jump host. */
   port: port.default(22),
-  /** User who signs in to it. */
+  /** SSH user on the jump host. */
   user: z.string().default('root'),
-  /** Id of a stored credential, a password or a private key; '' while none is chosen. */
+  /** ID of a stored credential (a password or a private key). Empty if none is selected. */
   credential: z.string().default(''),
 });
 export type PlanHop = z.infer<typeof hopSchema>;
@@ -49,34 +49,34 @@ export type PlanHop = z.infer<typeof hopSchema>;
 export const mostHops = 8;
 
 export const sshSchema = z.object({
-  /** Port of the host's SSH server. */
+  /** SSH port of the host. */
   port: port.default(22),
-  /** User who signs in: root, or one who may use sudo. */
+  /** SSH user. Must be root or have sudo privileges. */
   user: z.string().default('root'),
-  /** Id of a stored credential, a password or a private key; '' while none is chosen. */
+  /** ID of a stored credential (a password or a private key). Empty if none is selected. */
   credential: z.string().default(''),
-  /** Jump hosts in their order; absent or empty: the console connects to the host directly. */
+  /** Jump hosts, in connection order. If unset or empty, Slipway connects to the host directly. */
   via: z.array(hopSchema).max(mostHops).optional(),
 });
 
 export const hostSchema = z.object({
-  /** The node's name in Kubernetes and the host's hostname: RFC 1123 label. */
+  /** Kubernetes node name and hostname. Must be an RFC 1123 label. */
   name: z.string(),
-  /** How the console reaches it: an IPv4 address (or a name, for a host behind DNS). */
+  /** IPv4 address or DNS name that Slipway connects to. */
   address: z.string(),
-  /** How the cluster reaches it; '' means: the same as `address`. */
+  /** Address for traffic within the cluster. If empty, `address` is used. */
   internalAddress: z.string().default(''),
-  /** How the console signs in. */
+  /** SSH connection settings. */
   ssh: sshSchema.prefault({}),
-  /** Name of one of the plan's `domains`; '' while unknown. */
+  /** Name of an entry in `domains`. Empty if unknown. */
   failureDomain: z.string().default(''),
-  /** What runs on the host. */
+  /** Roles of the host, which determine the components that run on it. */
   roles: z.array(z.union([roleSchema, serviceRoleSchema])).default([]),
-  /** Paths of the empty disks that Ceph overwrites and uses, where the host has its role. */
+  /** Paths of empty disks for Ceph, which overwrites them. Applies only to hosts with the `ceph` role. */
   disks: z.array(z.string()).max(64).optional(),
-  /** This host's data folder, in place of the plan's; '' for none. */
+  /** Overrides the plan's `dataFolder` for this host. If empty, the host has no data folder. */
   dataFolder: z.string().optional(),
-  /** Path of an empty disk that the install formats and mounts at the data folder, once that is confirmed. */
+  /** Path of an empty disk. After you confirm, the install formats it and mounts it at the data folder. */
   dataDisk: z.string().optional(),
 });
 export type PlanHost = z.infer<typeof hostSchema>;
@@ -94,19 +94,19 @@ classify(hostSchema.shape, {
 });
 
 export const domainKinds = ['rack', 'room', 'hypervisor'] as const;
-/** Hosts of one failure domain stop together: they share a rack's power, a room, a machine below them. */
+/** Hosts in a failure domain fail together because they share a rack's power, a room or a hypervisor. */
 const domainSchema = z.object({
-  /** Its name, which hosts refer to. */
+  /** Name of the failure domain. Hosts refer to it in `failureDomain`. */
   name: z.string(),
-  /** What its hosts have in common. */
+  /** Type of infrastructure that the domain's hosts share. */
   kind: z.enum(domainKinds).default('rack'),
 });
 export type FailureDomain = z.infer<typeof domainSchema>;
 
 export const entrySchema = z.object({
-  /** Where clients of the Kubernetes API go (6443). `host`: the first control plane's own address. */
+  /** Endpoint of the Kubernetes API (port 6443). `host` uses the address of the first control plane. */
   api: z.discriminatedUnion('kind', schemas['entry.api']),
-  /** Where clients of applications (80, 443) and Rainbond's administrators (6060, 7070, 8443) connect. */
+  /** Endpoint for application traffic (ports 80 and 443) and Rainbond administration (ports 6060, 7070 and 8443). */
   application: z.discriminatedUnion('kind', schemas['entry.application']),
 });
 classify(entrySchema.shape, {
@@ -114,41 +114,41 @@ classify(entrySchema.shape, {
   application: { ...inPlace('entry'), from: { keepalived: risky('vip', 'entry') } },
 });
 
-/** A release of upstream's own, `2.3.8`: it becomes part of URLs and of file names. */
+/** An upstream version, such as `2.3.8`. It becomes part of URLs and file names. */
 export const releasePattern = /^\d{1,4}\.\d{1,4}\.\d{1,4}$/;
 const release = () => z.string().regex(releasePattern).optional();
 
 export const kubernetesSchema = z.object({
-  /** What installs Kubernetes; `existing` is a cluster that is there already. */
+  /** Kubernetes distribution to install. Use `existing` for a cluster that is already running. */
   distribution: z.enum(['kubeadm', 'rke2', 'existing']).default('kubeadm'),
-  /** With the leading v, as in upstream's release names. */
+  /** Kubernetes version, with the leading `v` as in upstream release names. */
   version: z.string().default('v1.36.3'),
-  /** The pod network. */
+  /** CNI plugin for the pod network. */
   cni: z.enum(['flannel', 'calico', 'cilium', 'existing']).default('flannel'),
-  /** Range of the pods' addresses. */
+  /** CIDR range for pod IP addresses. */
   podCidr: z.string().default('10.244.0.0/16'),
-  /** Range of the services' addresses. */
+  /** CIDR range for Service IP addresses. */
   serviceCidr: z.string().default('10.96.0.0/16'),
-  /** Prefix length of one node's share of the pod range (kube-controller-manager's default is 24). */
+  /** Prefix length of the pod subnet that each node is allocated. The kube-controller-manager default is also 24. */
   nodeCidrMaskSize: z.number().int().min(16).max(30).default(24),
-  /** DNS domain of the cluster's services. */
+  /** DNS domain for Services in the cluster. */
   clusterDomain: z.string().default('cluster.local'),
-  /** Imported images are pinned, so that kubelet's garbage collection never deletes them. New plans have it. */
+  /** Pins imported images so that kubelet garbage collection never deletes them. Enabled in new plans. */
   pinImages: z.boolean().optional(),
   ...existing.shape,
   ...kubeadm.shape,
-  /** Releases to install in place of the ones that this version of Slipway brings. */
+  /** Component versions that override the defaults of this Slipway version. */
   components: z
     .object({
-      /** Release of containerd. */
+      /** containerd version. */
       containerd: release(),
-      /** Release of runc. */
+      /** runc version. */
       runc: release(),
-      /** Release of the reference CNI plugins. */
+      /** Version of the reference CNI plugins. */
       cniPlugins: release(),
-      /** Release of flannel. */
+      /** flannel version. */
       flannel: release(),
-      /** Release of helm. */
+      /** Helm version. */
       helm: release(),
     })
     .optional(),
@@ -171,19 +171,19 @@ classify(kubernetesSchema.shape.components.unwrap().shape, {
   helm: harmless,
 });
 
-/** Where volumes of applications and of Rainbond live. Hosts of an NFS server or of Ceph carry the service roles. */
+/** Storage for application and Rainbond volumes. NFS and Ceph hosts have service roles. */
 export const storageSchema = z.discriminatedUnion('kind', schemas.storage);
 
-/** Rainbond's etcd. Kubernetes' own is where the etcd roles are: on the control planes or on hosts of its own. */
+/** Rainbond's etcd. The Kubernetes etcd runs on the hosts with the etcd role: control planes or dedicated hosts. */
 export const etcdSchema = z.discriminatedUnion('kind', schemas.etcd);
 
-/** Where images of applications are kept. */
+/** Registry for application images. */
 export const registrySchema = z.discriminatedUnion('kind', schemas.registry);
 
 /** MySQL for Rainbond's console and its region. */
 export const databaseSchema = z.discriminatedUnion('kind', schemas.database);
 
-/** The application platform, by its line. */
+/** Rainbond settings, by release series. */
 export const rainbondSchema = z.discriminatedUnion('kind', schemas.rainbond);
 
 export type Rainbond = Exclude<z.infer<typeof rainbondSchema>, { kind: 'none' }>;
@@ -191,14 +191,14 @@ export type Rainbond = Exclude<z.infer<typeof rainbondSchema>, { kind: 'none' }>
 export const artifactsSchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('bundle'),
-    /** A folder on the console's machine. */
+    /** Path of the bundle folder on Slipway's machine. */
     folder: z.string().default(''),
   }),
   z.object({
     kind: z.literal('online'),
-    /** One mirror for all origins, in plans without `sources`. */
+    /** A single mirror for all upstream sites. Applies only if `sources` is unset. */
     mirror: z.string().default(''),
-    /** Mirrors for files and images; absent: the original sources. */
+    /** Mirrors for files and images. If unset, the upstream sites are used. */
     sources: sourcesSchema.optional(),
   }),
 ]);
@@ -207,73 +207,81 @@ classify(artifactsSchema.options[1].shape, { mirror: harmless, sources: harmless
 
 /** An accepted warning or risk, with the reason. */
 const acceptedSchema = z.object({
-  /** Id of the rule or check. */
+  /** ID of the rule or check. */
   id: z.string(),
-  /** Hosts of the finding: on other hosts the same rule is a new warning. */
+  /** Hosts that the finding applies to. The same finding on other hosts is a new warning. */
   hosts: z.array(z.string()).default([]),
-  /** The plan's field that the finding is about. */
+  /** Plan field that the finding refers to. */
   path: z.string().default(''),
-  /** Values of the finding when it was accepted; absent in older plans. */
+  /** Values of the finding at the time it was accepted. Not set in older plans. */
   found: z.record(z.string(), z.union([z.string(), z.number()])).optional(),
-  /** Accepted as a risk. An accepted warning that has become a risk has to be accepted again. */
+  /** Set if the finding was accepted as a risk. If an accepted warning becomes a risk, you must accept it again. */
   risk: z.literal(true).optional(),
-  /** Why it is accepted. */
+  /** Reason for accepting the finding. */
   reason: z.string(),
-  /** Who accepted it. */
+  /** User who accepted the finding. */
   by: z.string(),
-  /** When, in ISO 8601. */
+  /** Time of acceptance, in ISO 8601 format. */
   at: z.string(),
 });
 export type Accepted = z.infer<typeof acceptedSchema>;
 
 export const planSchema = z.object({
-  /** Version of this format. */
+  /** Version of the plan format. */
   schemaVersion: z.literal(planSchemaVersion),
-  /** The cluster's name: RFC 1123 label. */
+  /** Name of the cluster. Must be an RFC 1123 label. */
   name: z.string(),
-  /** Failure domains, in the order of the diagram. Hosts of one domain stop together. */
+  /** Failure domains, in the order shown in the diagram. Hosts in the same domain are assumed to fail together. */
   domains: z.array(domainSchema).default([]),
-  /** The machines. */
+  /** Hosts of the cluster. */
   hosts: z.array(hostSchema).default([]),
-  /** A folder on each host's data disk. Images, etcd, MySQL, Longhorn and Rainbond keep their data there, bind-mounted at the usual paths. */
+  /**
+   * Folder on each host's data disk. Images and the data of etcd, MySQL, Longhorn and Rainbond are stored there and
+   * bind-mounted at the standard paths.
+   */
   dataFolder: z.string().optional(),
-  /** Addresses at which clients reach the cluster. */
+  /** Addresses that clients use to reach the cluster. */
   entry: entrySchema,
   /**
-   * Who may reach the Kubernetes API and Rainbond's console and API: addresses, networks in CIDR notation, `host-subnets` (the hosts' private
-   * subnets) and `slipway` (Slipway's address as the hosts see it). Absent: no host firewall and no NetworkPolicy enforcement.
+   * Sources that are allowed to reach the Kubernetes API and Rainbond's console and API: IP addresses, CIDR ranges,
+   * `host-subnets` (the hosts' private subnets) and `slipway` (Slipway's address as seen from the hosts). If unset,
+   * Slipway sets up neither a host firewall nor NetworkPolicy enforcement.
    */
   adminNetworks: z.array(z.string()).max(256).optional(),
   /**
-   * A host's own firewalld or ufw. `keep`: it stays on, and Slipway opens what the plan needs. `disable`: Slipway turns it off.
-   * Absent: `disable` on RPM systems, `keep` on the others.
+   * How to handle firewalld or ufw on the hosts. `keep` leaves it enabled and allows the traffic that the plan
+   * requires. `disable` turns it off. Defaults to `disable` on RPM-based systems and `keep` on others.
    */
   hostFirewall: z.enum(['keep', 'disable']).optional(),
-  /** SELinux on the hosts. `permissive`: Slipway sets that mode. `keep`: the mode stays as it is. Absent: `permissive` on RPM systems. */
+  /**
+   * How to handle SELinux on the hosts. `permissive` sets permissive mode. `keep` leaves the mode unchanged. Defaults
+   * to `permissive` on RPM-based systems.
+   */
   selinux: z.enum(['permissive', 'keep']).optional(),
-  /** Kubernetes and its networks. */
+  /** Kubernetes and cluster network settings. */
   kubernetes: kubernetesSchema.prefault({}),
-  /** Volumes of applications and of Rainbond. */
+  /** Storage for application volumes and Rainbond's own volumes. */
   storage: storageSchema.default({ kind: 'none' }),
-  /** The etcd that Rainbond uses. */
+  /** The etcd cluster that Rainbond uses. */
   etcd: etcdSchema.default({ kind: 'kubernetes' }),
-  /** Registry for images of applications. */
+  /** Registry for application images. */
   registry: registrySchema.default({ kind: 'built-in' }),
-  /** MySQL of Rainbond's console and region. */
+  /** MySQL server for Rainbond's console and region databases. */
   database: databaseSchema.default({ kind: 'built-in' }),
-  /** The application platform. */
+  /** Rainbond release series and settings. */
   rainbond: rainbondSchema.default({ kind: 'none' }),
-  /** Where packages and images come from. */
+  /** Source of packages and images. */
   artifacts: artifactsSchema.prefault({ kind: 'bundle' }),
   /**
-   * Repositories in place of a distribution's public ones, by its name (`kylin-v10`): the URL of an RPM repository, `deb URL SUITE COMPONENT…`,
-   * or a folder on Slipway's machine, such as a mounted ISO. Online installs and new bundles take their packages from there.
+   * Package repositories that replace a distribution's public ones, keyed by distribution name, such as `kylin-v10`.
+   * Each entry is an RPM repository URL, `deb URL SUITE COMPONENT…`, or a folder on Slipway's machine, such as a
+   * mounted ISO. Used for online installs and new bundles.
    */
   packageRepositories: z.record(z.string(), z.array(z.string())).optional(),
-  /** Where Slipway itself runs. */
+  /** Where Slipway runs. */
   slipway: z
     .object({
-      /** Name of the host of this plan that it runs on; '' for a machine beside the cluster. */
+      /** Name of the host in this plan that runs Slipway. Empty if Slipway runs outside the cluster. */
       host: z.string().default(''),
     })
     .prefault({}),

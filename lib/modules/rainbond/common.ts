@@ -2,48 +2,69 @@ import { z } from 'zod';
 import { byOperation, classify, harmless, inPlace } from '@/lib/plan/changes/policy';
 import type { PortAccess } from '@/lib/plan/network/port-access';
 
-/** Where the makers of Rainbond publish its images. */
+/** Upstream repository of Rainbond's images. */
 export const rainbondImageRepository = 'registry.cn-hangzhou.aliyuncs.com/goodrain';
 
-/** Where helm gets Rainbond's chart. With artifacts `online` nothing comes from a bundle: then it is a repository in any case. */
+/**
+ * Source of Rainbond's Helm chart. An existing cluster with `online` artifacts has no bundle, so it always uses a
+ * repository.
+ */
 export const chartOriginSchema = z.discriminatedUnion('kind', [
   /** `charts/<name>-<version>.tgz` in the bundle. */
   z.object({ kind: z.literal('bundle') }),
   z.object({
     kind: z.literal('repository'),
-    /** `http://`, `https://` (the folder with index.yaml) or `oci://` (without the chart's name); '' means the makers' repository. */
+    /**
+     * Repository URL: `http://` or `https://` (the folder that contains `index.yaml`), or `oci://` (without the chart
+     * name). If empty, the upstream repository is used.
+     */
     url: z.string().default(''),
-    /** User, for a repository that needs a login. */
+    /** User name, if the repository requires authentication. */
     user: z.string().default(''),
-    /** Id of the stored password. */
+    /** ID of the stored password. */
     credential: z.string().default(''),
-    /** PEM of the CA that signed its certificate; '' for one that the host trusts already. */
+    /**
+     * PEM certificate of the CA that signed the repository's certificate. Leave empty if the host already trusts that
+     * CA.
+     */
     ca: z.string().default(''),
   }),
 ]);
 export type ChartOrigin = z.infer<typeof chartOriginSchema>;
 
-/** Fields of every line. */
+/** Fields shared by all Rainbond release series. */
 export const rainbondCommon = {
-  /** Where helm gets Rainbond's chart. With artifacts `online` it is always a repository. */
+  /** Source of Rainbond's Helm chart. An existing cluster with `online` artifacts always uses a repository. */
   chart: chartOriginSchema.default({ kind: 'bundle' }),
-  /** Registry and namespace of Rainbond's own images: `registry.corp.example/rainbond`. */
+  /** Registry and namespace of Rainbond's own images, such as `registry.corp.example/rainbond`. */
   imageRepository: z.string().default(rainbondImageRepository),
-  /** Tag of Rainbond's own images; '' means the release's: `v6.9.3-release`. */
+  /** Tag of Rainbond's own images. If empty, the tag is derived from `version`, such as `v6.9.3-release`. */
   installVersion: z.string().default(''),
-  /** Whether the console runs in the cluster. */
+  /** Whether to run Rainbond's console in the cluster. */
   console: z.boolean().default(true),
-  /** Replicas of Rainbond's console. */
+  /** Number of Rainbond console replicas. */
   consoleReplicas: z.number().int().min(1).max(9).default(2),
-  /** `Cluster.replicas` of the chart: API, worker, image hub; no more than there are gateways. */
+  /**
+   * Number of replicas of the API, the worker and the image hub (chart value `Cluster.replicas`). Limited to the number
+   * of gateways.
+   */
   replicas: z.number().int().min(1).max(9).default(2),
-  /** Wildcard domain of applications, without the star; '' means what the chart chooses, which needs public DNS. */
+  /**
+   * Wildcard domain for applications, without the leading asterisk. If empty, the chart's default is used, which
+   * requires public DNS.
+   */
   domainSuffix: z.string().default(''),
-  /** Whether Rainbond may send usage events, errors and logs to its vendor. New plans set it to false; absent: `reportsToMakers` applies. */
+  /**
+   * Allows Rainbond to send usage events, errors and logs to its vendor. New plans set it to false. If unset,
+   * `reportsToMakers` applies.
+   */
   vendorReports: z.boolean().optional(),
-  /** Of earlier plans: like `vendorReports`, for the operator only. Absent: on only for a cluster that exists, with artifacts `online`. */
+  /**
+   * Used by older plans. Like `vendorReports`, but affects only the Rainbond operator. If unset, reports are enabled
+   * only for an existing cluster with `online` artifacts.
+   */
   reportsToMakers: z.boolean().optional(),
-  /** YAML merged last into the chart's values. */
+  /** YAML to merge into the chart values. It is applied last. */
   values: z.string().default(''),
 };
 

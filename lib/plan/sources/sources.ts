@@ -1,36 +1,34 @@
 import { z } from 'zod';
 
-/** Where an install's files and images come from; `sourceProblems` says what can't be used of it. The default asks every origin itself. */
+/** Sources of an install's files and images, validated by `sourceProblems`. Defaults to the upstream sites. */
 export const sourcesSchema = z.object({
   /**
-   * From an origin's host (`dl.k8s.io`) to the addresses that are used for it, in their order. The origin itself is used only where the list
-   * names it too (`https://registry.k8s.io`), or where it has no list.
+   * Maps an upstream host, such as `dl.k8s.io`, to a list of addresses that are tried in order. The upstream site is
+   * used only if its list includes it, such as `https://registry.k8s.io`, or if it has no list.
    */
   mirrors: z.record(z.string(), z.array(z.string())).default({}),
-  /** Logins by host of a mirror or of the proxy. */
+  /** Credentials, keyed by the host of a mirror or the proxy. */
   logins: z
     .record(
       z.string(),
       z.object({
-        /** User at the mirror or proxy. */
+        /** User name for the mirror or proxy. */
         user: z.string().default(''),
-        /** Id of the stored password. */
+        /** ID of the stored password. */
         credential: z.string().default(''),
       }),
     )
     .default({}),
-  /** PEM of certificates that are trusted besides the usual ones: of mirrors, or of a proxy that looks into connections. */
+  /** PEM certificates to trust in addition to the default CAs, for mirrors or a TLS-inspecting proxy. */
   ca: z.string().default(''),
-  /**
-   * The console's proxy for downloads. Null: HTTP_PROXY, HTTPS_PROXY and NO_PROXY of the environment decide.
-   */
+  /** Proxy for Slipway's downloads. If null, the HTTP_PROXY, HTTPS_PROXY and NO_PROXY environment variables apply. */
   proxy: z
     .object({
-      /** Proxy for `http://` addresses; '' for none. */
+      /** Proxy for `http://` URLs. If empty, no proxy is used. */
       http: z.string().default(''),
-      /** Proxy for `https://` addresses; '' for the same one. */
+      /** Proxy for `https://` URLs. If empty, the `http` proxy is used. */
       https: z.string().default(''),
-      /** Hosts that are reached directly, as in NO_PROXY. */
+      /** Hosts that bypass the proxy, in NO_PROXY format. */
       bypass: z.string().default(''),
     })
     .nullable()

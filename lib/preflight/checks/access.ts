@@ -57,17 +57,17 @@ const chain = [
   ),
   access(
     'ssh.reach',
-    'RFC 4253, 4.2: an SSH server says who it is',
+    'RFC 4253, 4.2: the SSH server sends an identification string',
     (host) => `nc -vz ${quote(host.address)} ${host.ssh.port}`,
   ),
   access(
     'ssh.hostkey',
-    'RFC 4251, 4.1: the key is the pinned one',
+    'RFC 4251, 4.1: the host key must match the pinned key',
     (host) => `ssh-keyscan -p ${host.ssh.port} ${quote(host.address)} | ssh-keygen -lf -`,
   ),
-  access('ssh.auth', 'RFC 4252: one way to sign in, tried once', (host) => `${sshTo(host, '-v ')} true`),
-  access('host.shell', 'every step is bash ≥ 4.2', (host) => `${sshTo(host)} bash --version`),
-  access('host.linux', '/proc, systemd and Linux’ own tools', (host) => `${sshTo(host)} uname -s`),
+  access('ssh.auth', 'RFC 4252: one authentication method, attempted once', (host) => `${sshTo(host, '-v ')} true`),
+  access('host.shell', 'every step requires bash ≥ 4.2', (host) => `${sshTo(host)} bash --version`),
+  access('host.linux', '/proc, systemd and Linux utilities', (host) => `${sshTo(host)} uname -s`),
   access('sudo.ok', 'sudoers(5); every step runs as root', (host) => `${sshTo(host)} sudo -k -n id -u`),
 ];
 const notInstaller = access('host.notinstaller', 'machine-id(5)', () => 'cat /etc/machine-id');
@@ -182,7 +182,7 @@ const lock: HostCheck = {
   id: 'host.lock',
   group: 'access',
   section: 'hosts',
-  source: 'k0sctl phase/lock.go: stale after 30 s; systemd units of Slipway’s steps',
+  source: 'k0sctl phase/lock.go: stale after 30 s; systemd units that run Slipway’s steps',
   appliesTo: everyHost,
   byHand: () =>
     `stat -c '%n %y' ${lockFiles.join(' ')}; systemctl list-units --state=active,activating 'slipway-*.service'`,

@@ -60,7 +60,7 @@ const mysqlChecks: ProbeCheck[] = [
   ),
   check(
     'mysql.databases',
-    'Rainbond: databases are made beforehand',
+    'Rainbond: the databases must already exist',
     ask(
       (database) =>
         `SELECT table_schema, table_name FROM information_schema.tables WHERE table_schema IN ${both(database)}`,
@@ -76,15 +76,15 @@ const mysqlChecks: ProbeCheck[] = [
   ),
   check(
     'mysql.privileges',
-    'proved by creating and dropping a table',
+    'tested by creating and dropping a table',
     ask(() => 'SHOW GRANTS'),
   ),
-  check('mysql.latency', 'Rainbond: same LAN; threshold ours: 5 ms', ({ plan: { database } }) =>
+  check('mysql.latency', 'Rainbond: same LAN; Slipway’s threshold: 5 ms', ({ plan: { database } }) =>
     database.kind === 'external' ? `ss -tin "dport = :${database.port}" | grep -o 'rtt:[^ ]*'` : '',
   ),
   check(
     'mysql.replica',
-    'MySQL Seconds_Behind_Source; threshold ours: 10 s',
+    'MySQL Seconds_Behind_Source; Slipway’s threshold: 10 s',
     ask(() => 'SHOW REPLICA STATUS\\G'),
   ),
 ];

@@ -4,21 +4,21 @@ import { port } from '@/lib/plan/network/port';
 
 const schema = z.object({
   kind: z.literal('external'),
-  /** Address or name of the MySQL server. */
+  /** IP address or DNS name of the MySQL server. */
   host: z.string().default(''),
-  /** Its port. */
+  /** Port of the MySQL server. */
   port: port.default(3306),
-  /** Its release line. */
+  /** Release series of the MySQL server. */
   version: z.enum(['5.7', '8.0']).default('8.0'),
-  /** Database of Rainbond's console. Set both databases or neither. */
+  /** Name of Rainbond's console database. Set both database names or neither. */
   consoleDatabase: z.string().default('console'),
-  /** Database of Rainbond's region. */
+  /** Name of Rainbond's region database. */
   regionDatabase: z.string().default('region'),
-  /** User of both databases. */
+  /** MySQL user for both databases. */
   user: z.string().default(''),
-  /** Id of the stored password. */
+  /** ID of the stored password. */
   credential: z.string().default(''),
-  /** What its operators promise about its availability; the plan's availability quotes it. */
+  /** Availability of this service as declared by its operators. Quoted in the plan's availability analysis. */
   declared: z.string().default(''),
 });
 

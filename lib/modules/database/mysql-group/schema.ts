@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { classify, fixed, inPlace } from '@/lib/plan/changes/policy';
 import { port } from '@/lib/plan/network/port';
 
-/** MySQL on three hosts of the plan, which fail over among themselves. */
+/** MySQL on three hosts of the plan, with automatic failover. */
 const schema = z.object({
   kind: z.literal('mysql-group'),
-  /** Port on each of the three hosts; choose another one where a host has a MySQL already. */
+  /** MySQL port on each of the three hosts. Change it if a host already runs MySQL. */
   port: port.default(3306),
 });
 

@@ -3,7 +3,10 @@ import { classify, fixed, inPlace } from '@/lib/plan/changes/policy';
 
 const schema = z.object({
   kind: z.literal('mysql-pair'),
-  /** How the replica follows. Semi-synchronous (AFTER_SYNC, no timeout): nothing acknowledged is lost, and the primary waits when no replica answers. */
+  /**
+   * Replication mode. With `semi-synchronous` (AFTER_SYNC, no timeout), no acknowledged transaction is lost, but writes
+   * on the primary block while no replica responds.
+   */
   replication: z.enum(['asynchronous', 'semi-synchronous']).default('asynchronous'),
 });
 

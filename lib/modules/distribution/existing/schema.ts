@@ -3,11 +3,17 @@ import { classify, harmless } from '@/lib/plan/changes/policy';
 
 /** Fields of the plan's `kubernetes`. */
 const schema = z.object({
-  /** For distribution `existing`: id of the stored kubeconfig. */
+  /** ID of the stored kubeconfig. Applies only to the `existing` distribution. */
   kubeconfig: z.string().default(''),
-  /** For distribution `existing`: name of the host that helm runs on, by SSH; '' while none is chosen. */
+  /**
+   * Name of the host on which Slipway runs Helm over SSH. Empty if none is selected. Applies only to the `existing`
+   * distribution.
+   */
   runner: z.string().default(''),
-  /** For distribution `existing`: its API server is reached through `runner` by SSH, and not by the console itself. */
+  /**
+   * Connects to the API server over SSH through `runner` instead of directly. Applies only to the `existing`
+   * distribution.
+   */
   apiThroughSsh: z.boolean().default(false),
 });
 

@@ -3,25 +3,33 @@ import { classify, fixed, inPlace, oneWay } from '@/lib/plan/changes/policy';
 
 /** Fields of the plan's `kubernetes`. */
 const schema = z.object({
-  /** Encrypts Secrets in etcd. Only before the first install; absent: off. */
+  /** Encrypts Secrets in etcd. Can only be set before the first install. Disabled if unset. */
   encryptSecrets: z.boolean().optional(),
-  /** Each API server writes a rotated audit log, without request or response bodies; absent: off. */
+  /** Enables a rotated audit log on each API server, without request or response bodies. Disabled if unset. */
   auditLog: z.boolean().optional(),
-  /** Detects a lost host in 20 s, replaces its platform pods at once, spreads replicas, and keeps virtual IPs in place under load; absent: off. */
+  /**
+   * Detects a failed host in 20 seconds, replaces its platform pods immediately, spreads replicas across hosts, and
+   * prevents virtual IPs from moving under load. Disabled if unset.
+   */
   fastFailover: z.boolean().optional(),
-  /** Installs metrics-server, for `kubectl top` and autoscaling; absent: off. */
+  /** Installs metrics-server, for `kubectl top` and autoscaling. Disabled if unset. */
   metricsServer: z.boolean().optional(),
-  /** Keeps 512 MiB of each node's memory from pods, for the kubelet, containerd and sshd; absent: off. */
+  /** Reserves 512 MiB of memory on each node for the kubelet, containerd and sshd. Disabled if unset. */
   reserveMemory: z.boolean().optional(),
-  /** Lets kubeadm and the kubelet run on hosts with cgroup v1, which they refuse from 1.35 on; absent: off. */
+  /**
+   * Allows kubeadm and the kubelet to run on hosts with cgroup v1, which they reject in Kubernetes 1.35 and later.
+   * Disabled if unset.
+   */
   allowCgroupV1: z.boolean().optional(),
-  /** Settings that are merged into generated files. */
+  /** Settings to merge into the generated configuration files. */
   overrides: z
     .object({
-      /** YAML documents (InitConfiguration, ClusterConfiguration, JoinConfiguration, KubeletConfiguration,
-       *  KubeProxyConfiguration), merged into what is generated. Kept as text: the user's comments stay. */
+      /**
+       * YAML documents to merge into the generated kubeadm configuration: InitConfiguration, ClusterConfiguration,
+       * JoinConfiguration, KubeletConfiguration and KubeProxyConfiguration. Stored as text, so comments are preserved.
+       */
       kubeadm: z.string().default(''),
-      /** TOML, merged into containerd's generated config.toml. */
+      /** TOML to merge into the generated containerd `config.toml`. */
       containerd: z.string().default(''),
     })
     .prefault({}),

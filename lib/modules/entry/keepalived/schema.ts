@@ -1,18 +1,24 @@
 import { z } from 'zod';
 import { classify, fixed, inPlace } from '@/lib/plan/changes/policy';
 
-/** A virtual address held by Keepalived. */
+/** A virtual IP managed by Keepalived. */
 export const vipSchema = z.object({
   kind: z.literal('keepalived'),
-  /** The virtual IP: a free IPv4 address in the hosts' network. */
+  /** Virtual IP (VIP). Must be an unused IPv4 address in the hosts' network. */
   address: z.string().default(''),
-  /** Network interface that carries it; '' means: the one that holds the host's internal address. */
+  /** Network interface for the VIP. If empty, the interface with the host's internal address is used. */
   interface: z.string().default(''),
-  /** VRRP virtual router id, unique on the layer-2 network: 1 to 255 (RFC 5798, 5.2.3). */
+  /** VRRP virtual router ID. Must be unique on the layer 2 network (RFC 5798, 5.2.3). */
   virtualRouterId: z.number().int().min(1).max(255),
-  /** 3 allows adverts under a second; 2 carries a password (RFC 5798 dropped authentication). */
+  /**
+   * VRRP version. Version 3 supports advertisement intervals below one second. Version 2 uses password authentication,
+   * which version 3 (RFC 5798) removed.
+   */
   vrrpVersion: z.union([z.literal(2), z.literal(3)]).default(3),
-  /** Seconds between adverts: whole seconds with version 2, from 0.1 with version 3. */
+  /**
+   * Interval between VRRP advertisements, in seconds. Version 2 requires whole seconds. Version 3 allows a minimum of
+   * 0.1.
+   */
   advertIntervalSeconds: z.number().min(0.1).max(40).default(0.3),
 });
 export type Vip = z.infer<typeof vipSchema>;
@@ -26,7 +32,7 @@ classify(vipSchema.shape, {
 });
 
 const api = vipSchema.extend({
-  /** The virtual IP: a free IPv4 address in the hosts' network. */
+  /** Virtual IP (VIP). Must be an unused IPv4 address in the hosts' network. */
   address: z.string().default(''),
 });
 classify(api.shape, { address: fixed('apiAddress', 'cluster') });

@@ -83,17 +83,14 @@ const connectBackend = ({ backends, ports }: Balanced) =>
 
 export const loadBalancerChecks: ProbeCheck[] = [
   check('lb.gateway', 'Rainbond gateways: TCP 80, 443, 6060, 7070, 8443', by('lb.gateway', connect)),
-  check(
-    'lb.gateway-drop',
-    'health check of the load balancer; threshold ours: 30 s',
-    by('lb.gateway', connectBackend),
-    { appliesTo: isLast('lb.gateway') },
-  ),
+  check('lb.gateway-drop', 'load balancer health check; Slipway’s threshold: 30 s', by('lb.gateway', connectBackend), {
+    appliesTo: isLast('lb.gateway'),
+  }),
   check('lb.api', 'Kubernetes API: TCP 6443', by('lb.api', connect), { appliesTo: isBackend('lb.api') }),
-  check('lb.api-drop', 'health check of the load balancer; threshold ours: 30 s', by('lb.api', connectBackend), {
+  check('lb.api-drop', 'load balancer health check; Slipway’s threshold: 30 s', by('lb.api', connectBackend), {
     appliesTo: isLast('lb.api'),
   }),
-  check('lb.client', 'kubelet: the API’s address from every node', by('lb.api', connect), { appliesTo: callsApi }),
+  check('lb.client', 'kubelet: every node must reach the API address', by('lb.api', connect), { appliesTo: callsApi }),
 ];
 
 /** Hosts that connect at a time: enough for balancers that go by the client's address, few enough to be quick. */

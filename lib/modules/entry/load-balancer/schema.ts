@@ -4,17 +4,17 @@ import { port } from '@/lib/plan/network/port';
 
 const application = z.object({
   kind: z.literal('load-balancer'),
-  /** Its address or name. */
+  /** IP address or DNS name of the load balancer. */
   address: z.string().default(''),
-  /** What its operators promise about its availability; the plan's availability quotes it. */
+  /** Availability of this service as declared by its operators. Quoted in the plan's availability analysis. */
   declared: z.string().default(''),
 });
 classify(application.shape, { address: inPlace('entry'), declared: harmless });
 
 const api = application.extend({
-  /** Its address or name. */
+  /** IP address or DNS name of the load balancer. */
   address: z.string().default(''),
-  /** Port of the API at the load balancer. */
+  /** Kubernetes API port on the load balancer. */
   port: port.default(6443),
 });
 classify(api.shape, { address: fixed('apiAddress', 'cluster'), port: fixed('apiAddress', 'cluster') });

@@ -24,8 +24,8 @@ const etcdctl =
 
 const etcdChecks: ProbeCheck[] = [
   check('etcd.reach', 'a TCP connection from the host to every endpoint', etcdctl('endpoint status -w table')),
-  check('etcd.tls', 'etcd --client-cert-auth: both sides prove themselves', etcdctl('endpoint health')),
-  check('etcd.expiry', 'threshold: 30 days', ({ plan: { etcd } }) =>
+  check('etcd.tls', 'etcd --client-cert-auth: mutual TLS authentication', etcdctl('endpoint health')),
+  check('etcd.expiry', 'Slipway’s threshold: 30 days', ({ plan: { etcd } }) =>
     etcd.kind === 'external'
       ? etcd.endpoints
           .map(
@@ -35,9 +35,13 @@ const etcdChecks: ProbeCheck[] = [
           .join('\n')
       : '',
   ),
-  check('etcd.health', 'etcd /health: a leader, and no alarm', etcdctl('endpoint health')),
-  check('etcd.version', 'etcd: 3.4 is the oldest whose gateway is /v3', etcdctl('endpoint status -w table')),
-  check('etcd.members', 'etcd: an odd number survives as much as one more', etcdctl('member list -w table')),
+  check('etcd.health', 'etcd /health: requires a leader and no active alarms', etcdctl('endpoint health')),
+  check('etcd.version', 'etcd: 3.4 is the first version with the /v3 gateway', etcdctl('endpoint status -w table')),
+  check(
+    'etcd.members',
+    'etcd: adding one member to an odd-sized cluster does not improve fault tolerance',
+    etcdctl('member list -w table'),
+  ),
 ];
 
 const ids = etcdChecks.map(({ id }) => id);

@@ -3,11 +3,11 @@ import { classify, harmless, inPlace, risky } from '@/lib/plan/changes/policy';
 
 const schema = z.object({
   kind: z.literal('external'),
-  /** URLs of its members. */
+  /** URLs of the etcd members. */
   endpoints: z.array(z.string()).default([]),
-  /** Id of the stored client certificate. */
+  /** ID of the stored client certificate. */
   credential: z.string().default(''),
-  /** What its operators promise about its availability; the plan's availability quotes it. */
+  /** Availability of this service as declared by its operators. Quoted in the plan's availability analysis. */
   declared: z.string().default(''),
 });
 

@@ -4,9 +4,9 @@ import { rainbondCommon } from '../common';
 
 const schema = z.object({
   kind: z.literal('5.17'),
-  /** Release of Rainbond. */
+  /** Rainbond version. */
   version: z.string().default('5.17.3'),
-  /** `Cluster.enableHA`: two replicas of most components. */
+  /** Runs two replicas of most components (chart value `Cluster.enableHA`). */
   enableHA: z.boolean().default(true),
   ...rainbondCommon,
 });

@@ -4,33 +4,44 @@ import { rainbondCommon } from '../common';
 
 const schema = z.object({
   kind: z.literal('6.x'),
-  /** Release of Rainbond. */
+  /** Rainbond version. */
   version: z.string().default('6.9.3'),
-  /** Rainbond's own volumes go to the plan's StorageClass (the operator's STORAGE_CLASS_NAME), not to local-path. */
+  /**
+   * Stores Rainbond's own volumes in the plan's StorageClass instead of local-path. Sets the operator's
+   * STORAGE_CLASS_NAME.
+   */
   sharedVolumes: z.boolean().default(true),
-  /** New volumes of applications go to the plan's StorageClass, not to local-path. Needs MutatingAdmissionPolicy. New plans have it. */
+  /**
+   * Stores new application volumes in the plan's StorageClass instead of local-path. Requires MutatingAdmissionPolicy.
+   * Enabled in new plans.
+   */
   applicationVolumes: z.boolean().optional(),
-  /** Rainbond's own new claims are sized from the storage's disks; absent: upstream's sizes, 405 GiB in all. New plans have it. */
+  /**
+   * Sizes Rainbond's own new PersistentVolumeClaims based on the storage disks. If unset, the upstream sizes are used
+   * (405 GiB in total). Enabled in new plans.
+   */
   sizeClaims: z.boolean().optional(),
   ...rainbondCommon,
   /**
-   * Whether runs keep the region's address, domain and certificate current in Rainbond's console, create its administrator, close registration
-   * and deploy the test application through it. New plans set it; absent: they don't.
+   * Configures Rainbond's console during runs: keeps the region's address, domain and certificate up to date, creates
+   * the administrator, disables registration, and deploys the test application through the console. Enabled in new
+   * plans. Disabled if unset.
    */
   setUpConsole: z.boolean().optional(),
   /**
-   * What the install and the bundle bring so that applications need no Internet: for deploying from images, also for Dockerfile builds, or
-   * also for builds from source. Absent: Rainbond uses upstream's image names, whatever `imageRepository` says.
+   * Content to include in the install and the bundle so that applications need no Internet access. `images` covers
+   * deployments from images, `dockerfile` adds Dockerfile builds, and `source` also adds builds from source. If unset,
+   * Rainbond uses the upstream image names regardless of `imageRepository`.
    */
   preload: z.enum(['images', 'dockerfile', 'source']).optional(),
-  /** With `preload: source`: language runtimes to put on the build hosts, each as `SHA256 URL`. */
+  /** Language runtimes to copy to the build hosts, each as `SHA256 URL`. Applies only with `preload: source`. */
   buildRuntimes: z.array(z.string()).optional(),
-  /** Serves Rainbond's console over HTTPS on port 443, to the admin networks only. Needs Rainbond 6.9.2 or newer. */
+  /** Serves Rainbond's console over HTTPS on port 443, to the admin networks only. Requires Rainbond 6.9.2 or later. */
   consoleTls: z
     .object({
-      /** DNS name that leads to the entry for applications; '' means no HTTPS. */
+      /** DNS name that resolves to the application endpoint. If empty, HTTPS is disabled. */
       domain: z.string().default(''),
-      /** Id of the stored server certificate. */
+      /** ID of the stored server certificate. */
       credential: z.string().default(''),
     })
     .optional(),

@@ -25,10 +25,10 @@ import { registryRateProbe } from './checks/rate-probe';
 
 const registryChecks: ProbeCheck[] = [
   check('registry.reach', 'a TCP connection from the host', curl('-v ')),
-  check('registry.scheme', 'containerd certs.d: http only where it is configured', curl('-si ')),
+  check('registry.scheme', 'containerd certs.d: HTTP is used only if configured', curl('-si ')),
   check(
     'registry.tls',
-    'chain to the given CA or the host’s own, name, expiry: 30 days',
+    'certificate chain (the plan’s CA or the host’s trust store), hostname, expiry within 30 days',
     ({ plan: { registry } }) =>
       registry.kind === 'external'
         ? `openssl s_client -connect ${quote(registry.address)} -showcerts </dev/null | openssl x509 -noout -dates -ext subjectAltName`
@@ -42,8 +42,12 @@ const registryChecks: ProbeCheck[] = [
   ),
   check('registry.login', 'OCI distribution: GET /v2/', curl('-si ')),
   check('registry.delete', 'OCI distribution: DELETE by digest', curl('-si ', '/v2/NAME/tags/list')),
-  check('registry.push', 'OCI distribution: blobs and a manifest', curl('-si -X POST ', '/v2/NAME/blobs/uploads/')),
-  check('registry.pull', 'OCI distribution: by digest', curl('-si ', '/v2/NAME/tags/list')),
+  check(
+    'registry.push',
+    'OCI distribution: push of blobs and a manifest',
+    curl('-si -X POST ', '/v2/NAME/blobs/uploads/'),
+  ),
+  check('registry.pull', 'OCI distribution: pull by digest', curl('-si ', '/v2/NAME/tags/list')),
 ];
 
 /** Milliseconds for taking away what was pushed, when everything else was cut off already. */

@@ -3,19 +3,21 @@ import { classify, harmless, inPlace, risky } from '@/lib/plan/changes/policy';
 
 const schema = z.object({
   kind: z.literal('external'),
-  /** `host` or `host:port`, without a scheme. */
+  /** Registry address as `host` or `host:port`, without a scheme. */
   address: z.string().default(''),
-  /** Namespace, or project, for the images. */
+  /** Registry namespace or project for the images. */
   namespace: z.string().default(''),
-  /** How the registry is reached. */
+  /** Protocol used to connect to the registry. */
   scheme: z.enum(['https', 'http']).default('https'),
-  /** PEM of the CA that signed its certificate; '' for one that hosts already trust. */
+  /**
+   * PEM certificate of the CA that signed the registry's certificate. Leave empty if the hosts already trust that CA.
+   */
   ca: z.string().default(''),
-  /** User who may push and pull; '' without a login. */
+  /** User with push and pull permissions. Leave empty if the registry requires no authentication. */
   user: z.string().default(''),
-  /** Id of the stored password. */
+  /** ID of the stored password. */
   credential: z.string().default(''),
-  /** What its operators promise about its availability; the plan's availability quotes it. */
+  /** Availability of this service as declared by its operators. Quoted in the plan's availability analysis. */
   declared: z.string().default(''),
 });
 

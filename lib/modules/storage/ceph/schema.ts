@@ -4,11 +4,11 @@ import { classify, fixed, inPlace } from '@/lib/plan/changes/policy';
 /** Ceph, run by Rook, on the `disks` of the hosts with its role. */
 const schema = z.object({
   kind: z.literal('ceph'),
-  /** Copies of each object, on different hosts. */
+  /** Number of replicas of each object, placed on different hosts. */
   copies: z.number().int().min(1).max(5).default(3),
   /** Name of the StorageClass. */
   storageClass: z.string().default('rook-cephfs'),
-  /** What mounts volumes on nodes: the kernel's module, or ceph-fuse where kernels have none. */
+  /** Client that mounts volumes on the nodes: the kernel module, or ceph-fuse for kernels without that module. */
   mounter: z.enum(['kernel', 'fuse']).default('kernel'),
 });
 

@@ -38,10 +38,10 @@ const nfsChecks: ProbeCheck[] = [
   ),
   check(
     'nfs.versions',
-    'RFC 1813, 7530, 8881: a NULL call of each version',
+    'RFC 1813, 7530, 8881: a NULL call for each version',
     by(({ server }) => `rpcinfo -t ${quote(server)} nfs 3; rpcinfo -t ${quote(server)} nfs 4`),
   ),
-  check('nfs.mount', 'mount(8), as kubelet does it', mounted('ls -la /run/nfs-check')),
+  check('nfs.mount', 'mount(8), as used by the kubelet', mounted('ls -la /run/nfs-check')),
   check(
     'nfs.squash',
     'nfs-subdir-external-provisioner: no_root_squash',
@@ -56,7 +56,7 @@ const nfsChecks: ProbeCheck[] = [
   ),
   check(
     'nfs.fsync',
-    'threshold ours: 20 ms per write',
+    'Slipway’s threshold: 20 ms per write',
     mounted('dd if=/dev/zero of=/run/nfs-check/x bs=4k count=50 oflag=dsync; rm /run/nfs-check/x'),
   ),
   check('nfs.space', 'Rainbond docs: 40 GB free', mounted('df -h /run/nfs-check')),

@@ -3,17 +3,20 @@ import { classify, fixed, harmless, inPlace, risky } from '@/lib/plan/changes/po
 
 const schema = z.object({
   kind: z.literal('external-nfs'),
-  /** Address or name of the NFS server. */
+  /** IP address or DNS name of the NFS server. */
   server: z.string().default(''),
   /** Exported folder. */
   path: z.string().default(''),
-  /** Version of the NFS protocol. */
+  /** NFS protocol version. */
   version: z.enum(['3', '4', '4.1', '4.2']).default('4.1'),
-  /** Name of the StorageClass that the NFS client provisioner makes. */
+  /** Name of the StorageClass to create for the NFS client provisioner. */
   storageClass: z.string().default('nfs-client'),
-  /** Image of nfs-subdir-external-provisioner with its tag; '' means the bundle's, or its makers'. */
+  /**
+   * Image and tag of nfs-subdir-external-provisioner. If empty, the image from the bundle or the upstream image is
+   * used.
+   */
   provisionerImage: z.string().default(''),
-  /** What its operators promise about its availability; the plan's availability quotes it. */
+  /** Availability of this service as declared by its operators. Quoted in the plan's availability analysis. */
   declared: z.string().default(''),
 });
 

@@ -5,15 +5,21 @@ import { longhornReleases } from './release';
 /** Longhorn on the cluster's own hosts. */
 const schema = z.object({
   kind: z.literal('longhorn'),
-  /** Copies of each volume, on different hosts. */
+  /** Number of replicas of each volume, placed on different hosts. */
   replicas: z.number().int().min(1).max(5).default(3),
   /** Name of the StorageClass. */
   storageClass: z.string().default('longhorn'),
-  /** No over-provisioning, a daily trim of all volumes, and a CPU request for Longhorn's manager. New plans have it. */
+  /**
+   * Disables over-provisioning, trims all volumes daily, and sets a CPU request for Longhorn's manager. Enabled in new
+   * plans.
+   */
   productionSettings: z.boolean().optional(),
-  /** Limit of the volumes' sizes on a disk, in percent of its usable space; absent: 100 with production settings, else 1000. */
+  /**
+   * Maximum total size of the volumes on a disk, as a percentage of its usable space. Defaults to 100 with
+   * `productionSettings`, and to 1000 otherwise.
+   */
   overProvisioningPercent: z.number().int().min(100).max(10_000).optional(),
-  /** Release of Longhorn; absent: 1.12.1. An install never changes the release of a running cluster. */
+  /** Longhorn version. Defaults to 1.12.1. An install never changes the version in a running cluster. */
   release: z.enum(longhornReleases).optional(),
 });
 

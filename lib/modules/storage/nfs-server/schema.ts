@@ -1,18 +1,21 @@
 import { z } from 'zod';
 import { classify, fixed, harmless, inPlace } from '@/lib/plan/changes/policy';
 
-/** An NFS server on a host of the plan, or on two that are kept in step. */
+/** An NFS server on one host of the plan, or on a primary with a synchronized standby. */
 const schema = z.object({
   kind: z.literal('nfs-server'),
-  /** One server, or a primary with a standby. */
+  /** Whether to run a single NFS server or a primary with a standby. */
   mode: z.enum(['single', 'primary-secondary']).default('single'),
-  /** Exported folder on its hosts. */
+  /** Exported folder on the NFS hosts. */
   path: z.string().default('/srv/rainbond'),
   /** Name of the StorageClass. */
   storageClass: z.string().default('nfs-client'),
-  /** Image of nfs-subdir-external-provisioner with its tag; '' means the bundle's, or its makers'. */
+  /**
+   * Image and tag of nfs-subdir-external-provisioner. If empty, the image from the bundle or the upstream image is
+   * used.
+   */
   provisionerImage: z.string().default(''),
-  /** Seconds from the end of a copy to the secondary until the next one begins. */
+  /** Seconds between the end of one synchronization to the standby and the start of the next. */
   syncSeconds: z.number().int().min(1).max(3600).default(15),
 });
 

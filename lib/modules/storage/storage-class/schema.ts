@@ -1,16 +1,19 @@
 import { z } from 'zod';
 import { classify, fixed, harmless, inPlace, risky } from '@/lib/plan/changes/policy';
 
-/** A StorageClass that the cluster has. */
+/** An existing StorageClass. */
 const schema = z.object({
   kind: z.literal('storage-class'),
   /** Name of the StorageClass. */
   name: z.string().default(''),
-  /** Whether several nodes may mount one volume at the same time (ReadWriteMany). */
+  /** Whether multiple nodes can mount a volume at the same time (ReadWriteMany). */
   shared: z.boolean().default(true),
-  /** GiB that the class can provide. Rainbond's own claims are sized from it; absent: they have upstream's sizes. */
+  /**
+   * Capacity of the StorageClass in GiB, used to size Rainbond's own PersistentVolumeClaims. If unset, the upstream
+   * sizes are used.
+   */
   capacityGib: z.number().int().min(1).max(1_000_000).optional(),
-  /** What its operators promise about its availability; the plan's availability quotes it. */
+  /** Availability of this service as declared by its operators. Quoted in the plan's availability analysis. */
   declared: z.string().default(''),
 });
 

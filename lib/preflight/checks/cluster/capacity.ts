@@ -52,7 +52,7 @@ const isEnough = ({ cpus, memory }: Room): boolean =>
 
 const capacity = clusterCheck({
   id: 'cluster.capacity',
-  source: 'Rainbond documentation: 4 CPU, 8 GB a node; allocatable less requests',
+  source: 'Rainbond documentation: 4 CPUs and 8 GB per node; allocatable minus requests',
   section: 'hosts',
   reads: ['nodes', 'pods'],
   byHand: "kubectl describe nodes | grep -A9 'Allocated resources'",
@@ -74,7 +74,7 @@ const capacity = clusterCheck({
 
 const size = nodeCheck({
   id: 'node.size',
-  source: 'Rainbond documentation: 4 CPU, 8 GB a node',
+  source: 'Rainbond documentation: 4 CPUs and 8 GB per node',
   section: 'hosts',
   replaces: ['plan.host.cpu', 'plan.host.memory'],
   reads: ['nodes'],

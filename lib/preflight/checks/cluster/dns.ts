@@ -25,7 +25,7 @@ function judge(corefile: string, name: string, unknown: 'block' | 'warn'): Outco
 /** Only the operator's condition DNS asks for it: no component waits for that, and nodes pull by their own DNS. */
 const image = clusterCheck({
   id: 'cluster.dns.image',
-  source: 'rainbond-operator: condition DNS; Corefile of CoreDNS',
+  source: 'rainbond-operator: condition DNS; CoreDNS Corefile',
   section: 'rainbond',
   reads: ['corefile'],
   byHand: `kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'
@@ -38,7 +38,7 @@ const suffixOf = ({ rainbond }: Plan): string => (rainbond.kind === 'none' ? '' 
 
 const wildcard = clusterCheck({
   id: 'cluster.dns.wildcard',
-  source: 'Rainbond: suffixHTTPHost; Corefile of CoreDNS',
+  source: 'Rainbond: suffixHTTPHost; CoreDNS Corefile',
   section: 'rainbond',
   reads: ['corefile'],
   byHand: "kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'",

@@ -10,7 +10,7 @@ const ofRainbond = /^(rainbond|rbd-)/;
 
 const leftover = clusterCheck({
   id: 'cluster.leftover',
-  source: 'objects of the charts rainbond-cluster 5.17 and rainbond 6.x',
+  source: 'resources of the rainbond-cluster 5.17 and rainbond 6.x charts',
   section: 'rainbond',
   reads: ['namespaces', 'crds', 'clusterRoleBindings', 'webhooks', 'apiServices', 'releases', 'volumes', 'nodes'],
   byHand: `helm list -n ${rainbondNamespace} -a

@@ -45,7 +45,7 @@ const ready = nodeCheck({
 
 const hostname = nodeCheck({
   id: 'node.hostname',
-  source: 'rainbond-operator: gateways and builds are placed by the label kubernetes.io/hostname',
+  source: 'rainbond-operator: gateways and builds are scheduled by the kubernetes.io/hostname label',
   section: 'hosts',
   reads: ['nodes'],
   byHand: "kubectl get node NODE -o jsonpath='{.metadata.labels.kubernetes\\.io/hostname}'",
@@ -95,7 +95,7 @@ const taints = nodeCheck({
 
 const runtime = nodeCheck({
   id: 'node.runtime',
-  source: 'node status: containerRuntimeVersion; containerdRuntimePath of the chart',
+  source: 'node status: containerRuntimeVersion; chart value containerdRuntimePath',
   section: 'hosts',
   reads: ['nodes'],
   byHand: "kubectl get node NODE -o jsonpath='{.status.nodeInfo.containerRuntimeVersion}'",

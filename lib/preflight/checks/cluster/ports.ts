@@ -17,7 +17,7 @@ function hostPortsOf({ spec }: V1Pod): number[] {
 
 const ports = nodeCheck({
   id: 'node.ports',
-  source: 'Rainbond: ports of the gateway; hostPort and hostNetwork of pods',
+  source: 'Rainbond: gateway ports; pod hostPort and hostNetwork',
   section: 'hosts',
   reads: ['pods'],
   byHand:

@@ -130,7 +130,7 @@ const kinds: [RegExp, 'shared' | 'single'][] = [
 
 const shared = clusterCheck({
   id: 'cluster.shared',
-  source: 'Kubernetes: access modes; documentation of the provisioner',
+  source: 'Kubernetes: access modes; provisioner documentation',
   section: 'storage',
   reads: ['storageClasses', 'volumes'],
   byHand: 'kubectl get pv -o custom-columns=NAME:.metadata.name,CLASS:.spec.storageClassName,MODES:.spec.accessModes',

@@ -35,7 +35,7 @@ export const etcHosts: HostCheck = {
   group: 'dns',
   section: 'hosts',
   id: 'etc-hosts.valid',
-  source: 'hosts(5); Slipway writes the plan’s names below what is there',
+  source: 'hosts(5); Slipway appends the plan’s hostnames to the existing entries',
   appliesTo: runsKubernetes,
   byHand: () => 'cat /etc/hosts; getent ahostsv4 localhost',
   script: () => checkScript('dns/etc-hosts.valid.sh'),

@@ -12,7 +12,7 @@ export const hostnameResolves: HostCheck = {
   group: 'dns',
   section: 'hosts',
   id: 'hostname.resolves',
-  source: 'kubeadm preflight Hostname: the node’s name can be looked up',
+  source: 'kubeadm preflight Hostname: the node name must resolve',
   appliesTo: everyHost,
   byHand: () => 'getent ahostsv4 "$(uname -n)"; ip -4 -brief address',
   script: () => checkScript('dns/hostname.resolves.sh'),

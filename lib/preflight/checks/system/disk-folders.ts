@@ -42,7 +42,7 @@ const ftype = hostCheck({
 
 const symlink = hostCheck({
   id: 'disk.symlink',
-  source: 'Embedded Cluster, rainbond-offline-installer: the data folder is no symbolic link',
+  source: 'Embedded Cluster, rainbond-offline-installer: the data folder must not be a symbolic link',
   appliesTo: runsKubernetes,
   byHand: (context, host) => `readlink -m ${dataFolders(context, host).join(' ')}`,
   script: (context, host) => checkScript('system/disk.symlink.sh', { folders: dataFolders(context, host).join(' ') }),
@@ -66,7 +66,7 @@ const closedIn = ({ folders }: CheckValues): string[] =>
 
 const permission = hostCheck({
   id: 'disk.perm',
-  source: 'Embedded Cluster: each folder above the data is executable for all',
+  source: 'Embedded Cluster: every parent of the data folder must be executable by all users',
   appliesTo: runsKubernetes,
   byHand: (context, host) => `stat -c '%a %n' ${passages(context, host).join(' ')}`,
   // What doesn't exist yet is made by the install, with the bit.

@@ -80,7 +80,7 @@ const weightOf = ({ severity, risk }: Pick<Judgement, 'severity' | 'risk'>): num
 
 const used = hostCheck({
   id: 'disk.used',
-  source: 'kubelet evictionHard imagefs.available<15%, or the plan’s own; kURL warns above 60 %',
+  source: 'kubelet evictionHard imagefs.available<15%, or the plan’s override; kURL warns above 60 %',
   appliesTo: everyHost,
   byHand: (context, host) => `df -h ${placesOf(context, host, folders(context, host))} 2>/dev/null`,
   replaces: ['plan.disk.used'],

@@ -177,14 +177,14 @@ const subjects: Subject[] = [
   },
   {
     id: 'sysctl.arp_filter',
-    source: 'Embedded Cluster: Calico’s interfaces answer no ARP otherwise',
+    source: 'Embedded Cluster: required for Calico’s interfaces to answer ARP requests',
     keys: both('arp_filter'),
     says: (value, plan) => (value === 0 ? null : calico(plan) ? 'risk' : 'warn'),
     right: 0,
   },
   {
     id: 'sysctl.arp_ignore',
-    source: 'Embedded Cluster: Calico’s interfaces answer no ARP otherwise',
+    source: 'Embedded Cluster: required for Calico’s interfaces to answer ARP requests',
     keys: both('arp_ignore'),
     says: (value, plan) => (value === 0 ? null : calico(plan) ? 'risk' : 'warn'),
     right: 0,

@@ -57,7 +57,7 @@ export const timeSync: HostCheck = {
   group: 'time',
   section: 'hosts',
   id: 'time.sync',
-  source: 'kURL (unsynchronised); TiUP (offset < 500 ms)',
+  source: 'kURL (unsynchronized clock); TiUP (offset < 500 ms)',
   appliesTo: everyHost,
   byHand: () => 'timedatectl; chronyc -n tracking || ntpq -pn || timedatectl timesync-status',
   replaces: ['plan.time.sync'],

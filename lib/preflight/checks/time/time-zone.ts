@@ -21,7 +21,7 @@ export const timeZone: CompareCheck = {
   group: 'time',
   section: 'hosts',
   id: 'time.zone',
-  source: 'kURL warns off UTC; logs of hosts are held side by side',
+  source: 'kURL warns if not UTC; one time zone makes host logs comparable',
   appliesTo: everyHost,
   byHand: () => 'readlink /etc/localtime; date +%z',
   replaces: ['plan.time.zone'],

@@ -15,10 +15,10 @@ const cleanUpMs = 10_000;
 
 const builds = withRole('build');
 const registryRateChecks: ProbeCheck[] = [
-  check('registry.push-rate', 'threshold ours: 20 MB/s', curl('-si -X POST ', '/v2/NAME/blobs/uploads/'), {
+  check('registry.push-rate', 'Slipway’s threshold: 20 MB/s', curl('-si -X POST ', '/v2/NAME/blobs/uploads/'), {
     appliesTo: (context, host) => usesRegistry(context, host) && builds(context, host),
   }),
-  check('registry.pull-rate', 'threshold ours: 20 MB/s', curl('-o /dev/null -w "%{speed_download}\\n" ', '/v2/')),
+  check('registry.pull-rate', 'Slipway’s threshold: 20 MB/s', curl('-o /dev/null -w "%{speed_download}\\n" ', '/v2/')),
 ];
 
 /** How fast a layer goes to the registry and comes back, one host at a time: together they would share its network. */
