@@ -40,7 +40,7 @@ function servers(target: ServiceTarget, own: Servers): Step {
   const { text, sum } = own.manifests;
   const state = `${functions}${own.functions ?? ''}
 as_wanted() {
-  [ "$(kubectl -n ${databaseNamespace} get configmap mysql -o 'jsonpath={.metadata.annotations.${sumMark.replaceAll('.', '\\.')}}' 2>/dev/null)" = ${sum} ] || { echo 'MySQL is not there, or of another manifest'; return 1; }
+  [ "$(kubectl -n ${databaseNamespace} get configmap mysql -o 'jsonpath={.metadata.annotations.${sumMark.replaceAll('.', '\\.')}}' 2>/dev/null)" = ${sum} ] || { echo 'MySQL is not installed, or its manifest is outdated'; return 1; }
   rolled_out mysql && rolled_out mysql-proxy && ${isClosed(target.plan) ? 'rolled_out mysql-relay && ' : ''}${own.whole}
 }`;
   return clusterStep(target, {
@@ -113,11 +113,11 @@ command -v kubectl >/dev/null || exit 1
 proved >/dev/null 2>&1 || exit 1`,
     act: `${functions}
 ${waitFor}
-wait_for 60 'a member that writes' primary
+wait_for 60 'a writable MySQL primary' primary
 sql "$(primary)" < ${statements}`,
     verify: `${rainbondWrites}
 ${waitFor}
-wait_for 60 'MySQL by its proxies' proved
+wait_for 60 'a test write through the MySQL proxies' proved
 proved`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 5,

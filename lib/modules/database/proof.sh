@@ -9,11 +9,11 @@
 proved() {
   local pod address said
   address=$(kubectl -n slipway-database get service "$mysql_service" -o 'jsonpath={.spec.clusterIP}') || return 1
-  [ "$(pods | wc -l)" -gt 0 ] || { echo 'MySQL has no pod'; return 1; }
+  [ "$(pods | wc -l)" -gt 0 ] || { echo 'No MySQL pod is running'; return 1; }
   for pod in $(pods); do
     said=$(base64 -d <<< "$mysql_password" | kubectl -n slipway-database exec -i "$pod" -c keeper -- bash -c 'read -r MYSQL_PWD; export MYSQL_PWD
       mysql --no-defaults --ssl-mode=REQUIRED --connect-timeout=5 -h "$0" -u '"$mysql_user"' -N '"$mysql_database"' -e "CREATE TABLE IF NOT EXISTS slipway_proof (id INT PRIMARY KEY); REPLACE INTO slipway_proof VALUES (7); SELECT id FROM slipway_proof; DROP TABLE slipway_proof"' "$address" 2>&1) || true
-    [ "$said" = 7 ] || { echo "$pod writes nothing through $address: $said"; return 1; }
+    [ "$said" = 7 ] || { echo "Test write from $pod through $address failed: $said"; return 1; }
   done
-  echo "$mysql_user writes through $address from each host of MySQL"
+  echo "User $mysql_user can write through $address from every MySQL host"
 }

@@ -10,9 +10,9 @@ class_is() { # whose it is, and of which text
   provisioner=$(kubectl get storageclass "$class_name" --ignore-not-found -o 'jsonpath={.provisioner}') || return 2
   case $provisioner in
     "$class_provisioner") ;;
-    '') echo "StorageClass $class_name is not there"; return 1 ;;
-    *) echo "StorageClass $class_name is of another provisioner: $provisioner"; return 3 ;;
+    '') echo "StorageClass $class_name not found"; return 1 ;;
+    *) echo "StorageClass $class_name uses a different provisioner: $provisioner"; return 3 ;;
   esac
   sum=$(mark_of get storageclass "$class_name") || return 2
-  [ "$sum" = "$class_sum" ] || { echo "StorageClass $class_name was made for another plan"; return 1; }
+  [ "$sum" = "$class_sum" ] || { echo "StorageClass $class_name does not match the plan"; return 1; }
 }

@@ -29,7 +29,7 @@ ${scriptFile('lib/modules/storage/made-class.sh', { class_name: storageClass, cl
     refuse: `rc=0
 said=$(class_is) || rc=$?
 if [ "$rc" = 3 ]; then
-  echo "$said; needed: a name that is free, or a class of ${provisioner}. Choose another StorageClass name in the plan" >&2
+  echo "$said (expected ${provisioner}). Choose an unused StorageClass name in the plan" >&2
   exit 1
 fi`,
     make: `if [ "$rc" != 0 ]; then

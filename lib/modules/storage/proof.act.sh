@@ -28,15 +28,15 @@ start() { # POD NODE WHAT: without & and |, which sed would take for its own
   sed -e "s|@NAME@|$1|" -e "s|@NODE@|$2|" -e "s|@IMAGE@|$image|" -e "s|@DO@|$3|" "$folder"/pod.yaml | kubectl apply -f - >/dev/null
 }
 kubectl apply -f "$folder"/claim.yaml >/dev/null
-wait_for 300 "a claim of StorageClass $storage_class" bound
-# pods with nodeName ask no scheduler: only nodes that take pods
+wait_for 300 "a test claim of StorageClass $storage_class to be bound" bound
+# pods with nodeName bypass the scheduler: only schedulable nodes
 nodes=$(kubectl get nodes -o 'go-template={{range .items}}{{$n := .metadata.name}}{{$free := not .spec.unschedulable}}{{range .spec.taints}}{{if ne .effect "PreferNoSchedule"}}{{$free = false}}{{end}}{{end}}{{if $free}}{{$n}}{{"\n"}}{{end}}{{end}}')
 writer=$(awk 'NR == 1' <<< "$nodes")
-[ -n "$writer" ] || { echo 'Found no node that takes pods' >&2; exit 1; }
+[ -n "$writer" ] || { echo 'No schedulable node found' >&2; exit 1; }
 start writer "$writer" 'set -e; echo slipway-storage-proof > /data/proof; sync'
-wait_for "$first_mount_seconds" "a pod on $writer that writes" done_in writer
+wait_for "$first_mount_seconds" "the write test on $writer" done_in writer
 readers=$(awk 'NR > 1' <<< "$nodes")
-[ -n "$readers" ] || { echo "There is one node: it reads what it wrote"; readers=$writer; }
+[ -n "$readers" ] || { echo "Only one node is schedulable, so it runs both the write test and the read test"; readers=$writer; }
 count=0
 while read -r node; do
   count=$((count + 1))
@@ -46,8 +46,8 @@ done <<< "$readers"
 count=0 readers_until=$((SECONDS + 300))
 while read -r node; do
   count=$((count + 1))
-  wait_for $((readers_until > SECONDS ? readers_until - SECONDS : 1)) "a pod on $node that reads" done_in "reader-$count" </dev/null
-  echo "written on $writer, read on $node"
+  wait_for $((readers_until > SECONDS ? readers_until - SECONDS : 1)) "the read test on $node" done_in "reader-$count" </dev/null
+  echo "Test file written on $writer and read on $node"
 done <<< "$readers"
 kubectl -n slipway-storage create configmap slipway-storage-proved --from-literal=key="$(proof_key)" --dry-run=client -o yaml | kubectl apply -f - >/dev/null
 remove true

@@ -85,10 +85,10 @@ wanted=$(proof_key 2>/dev/null) || exit 1
     act: `${key}
 ${scriptFile('lib/modules/storage/proof.act.sh', { namespace, folder, storage_class: storageClass, fallback_image: target.probeImage, first_mount_seconds: firstMountSeconds })}`,
     verify: `${key}
-[ "$(proved_for)" = "$(proof_key)" ] || { echo 'The StorageClass is not proved for these nodes' >&2; exit 1; }
+[ "$(proved_for)" = "$(proof_key)" ] || { echo 'The StorageClass has not been tested on the current nodes' >&2; exit 1; }
 phase=$(kubectl get namespace ${namespace} --ignore-not-found -o 'jsonpath={.status.phase}')
-[ "\${phase:-gone}" != Active ] || { echo 'Namespace ${namespace} is still there' >&2; exit 1; }
-echo 'What one node writes into a volume of ${storageClass}, the others read'`,
+[ "\${phase:-gone}" != Active ] || { echo 'Namespace ${namespace} still exists' >&2; exit 1; }
+echo 'StorageClass ${storageClass} passed the test: data written on one node is readable on the others'`,
     deadlineSeconds: { act: 900 + firstMountSeconds },
     estimateSeconds: 20,
   });

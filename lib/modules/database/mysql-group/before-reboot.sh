@@ -6,6 +6,6 @@ mysql_containers() { ctr -n k8s.io containers ls -q "labels.\"io.kubernetes.pod.
 for container in $(mysql_containers keeper); do ctr -n k8s.io tasks kill --signal KILL "$container" 2> /dev/null || true; done
 for container in $(mysql_containers mysql); do
   if timeout -k 5 60 ctr -n k8s.io tasks exec --exec-id "leave-$$" "$container" mysql --no-defaults -S /run/mysqld/mysqld.sock -u root -e 'STOP GROUP_REPLICATION' 2> /dev/null; then
-    echo 'MySQL has left its group'
+    echo 'MySQL has left the replication group'
   fi
 done

@@ -11,7 +11,7 @@ labelled() { # 1: planned nodes with the label; 0: the others
 no_former_members() {
   local former
   former=$(labelled 0) || return 1
-  [ -z "$former" ] || { echo "MySQL still runs on ${former//$'\n'/, }"; return 1; }
+  [ -z "$former" ] || { echo "MySQL is still running on ${former//$'\n'/, }"; return 1; }
 }
 refuse_second_group() {
   [ -n "$(labelled 1)" ] || no_former_members >&2 ||
@@ -20,5 +20,5 @@ refuse_second_group() {
 planned_are_ready() {
   local ready node
   ready=$(kubectl -n slipway-database get pods -l app=mysql -o 'jsonpath={range .items[*]} {.spec.nodeName}={.status.conditions[?(@.type=="Ready")].status} {end}') || return 1
-  for node in $planned; do [[ $ready == *" $node=True "* ]] || { echo "$node is not in the group"; return 1; }; done
+  for node in $planned; do [[ $ready == *" $node=True "* ]] || { echo "$node has not joined the MySQL group"; return 1; }; done
 }

@@ -9,6 +9,6 @@ database_is_whole() {
   while read -r pod host; do
     if [ -z "$pod" ] || [ "${host:-unscheduled}" = "$node" ]; then continue; fi
     online=$(sql "$pod" 2> /dev/null <<< "SELECT SUM(member_state = 'ONLINE' AND member_id = @@server_uuid) AND 2 * SUM(member_state = 'ONLINE') > COUNT(*) FROM performance_schema.replication_group_members") || online=
-    [ "$online" = 1 ] || { echo "MySQL on ${host:-$pod} is not online in its group"; return 1; }
+    [ "$online" = 1 ] || { echo "MySQL on ${host:-$pod} is not an online member of the replication group"; return 1; }
   done <<< "$members"
 }

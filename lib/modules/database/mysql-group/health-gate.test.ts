@@ -11,6 +11,6 @@ test.each([
 ])('%s', (_, node, third, exitCode) => {
   const kubectl = `case "$*" in *'get pods'*) printf 'p1 a\\np2 b\\np3 c\\n' ;; *' p3 '*) ${third} ;; *) echo 1 ;; esac`;
   const script = `${scriptFile('lib/modules/database/mysql-group/health-gate.sh', { node })}\ndatabase_is_whole`;
-  const said = exitCode ? 'MySQL on c is not online in its group\n' : '';
+  const said = exitCode ? 'MySQL on c is not an online member of the replication group\n' : '';
   expect(runWith({ kubectl }, script)).toEqual({ exitCode, said });
 });

@@ -5,7 +5,7 @@ member_pods() { # prints NODE ADDRESS POD for each
     -o 'jsonpath={range .items[*]}{.spec.nodeName} {.status.hostIP} {.metadata.name}{"\n"}{end}'
 }
 pod_on() { # NODE
-  member_pods | awk -v node="$1" '$1 == node { pod = $3 } END { if (pod == "") exit 1; print pod }' || { echo "No MySQL pod runs on $1" >&2; return 1; }
+  member_pods | awk -v node="$1" '$1 == node { pod = $3 } END { if (pod == "") exit 1; print pod }' || { echo "No MySQL pod is running on $1" >&2; return 1; }
 }
 in_keeper() { # SECONDS POD COMMAND…
   timeout "$1" kubectl -n slipway-database exec "$2" -c keeper -- "${@:3}" < /dev/null

@@ -65,7 +65,7 @@ test.each([
 ])('members that answer by `%s` are told as %s', (answer, told) => {
   const kubectl = `case $* in *exec*) ${answer} ;; *'get pods'*) echo mysql-a ;; esac`;
   const { said } = runWith({ kubectl }, `${scriptFile('lib/modules/database/mysql.sh')}\ngrouped 3`);
-  expect(said.trim()).toBe(`${told} members are in the group`);
+  expect(said.trim()).toBe(`${told} MySQL group members are online`);
 });
 
 test.each([

@@ -30,12 +30,12 @@ const steps: Steps<'database', 'mysql-group'> = (target, { port }) => {
     // A former member may be needed for the majority until its successor has the data.
     applied: `\n${waitFor}
 for node in $(labelled 0); do
-  wait_for 1800 'the planned members' planned_are_ready
+  wait_for 1800 'the planned MySQL members' planned_are_ready
   kubectl label node "$node" ${memberLabel}-
 done`,
     actSeconds: 1920,
     whole: `no_former_members && grouped ${members.length}`,
-    called: 'the group of MySQL',
+    called: 'the MySQL group',
   });
   if (target.plan.rainbond.kind === 'none') return group;
   const ready = group.steps.slice(-1).map(({ id }) => id);

@@ -11,7 +11,7 @@ kubectl get nodes -l "$label" --field-selector "$others" -o name | xargs -r -I{}
 begun() {
   local pod state
   pod=$(kubectl -n slipway-database get pods -l app=mysql --field-selector "spec.nodeName=$node,status.phase=Running" -o name)
-  [ -n "$pod" ] || { echo "no server runs on $node $(last_warning slipway-database)"; return 1; }
+  [ -n "$pod" ] || { echo "no MySQL pod is running on $node $(last_warning slipway-database)"; return 1; }
   state=$(kubectl -n slipway-database exec "$pod" -c keeper -- cat /var/lib/mysql/state) || return 1
   echo "$state"
   case $state in
@@ -20,4 +20,4 @@ begun() {
   esac
   return 1
 }
-wait_for 600 "MySQL of $node" begun
+wait_for 600 "MySQL on $node" begun

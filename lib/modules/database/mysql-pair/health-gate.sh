@@ -6,5 +6,5 @@
 database_is_whole() {
   local found
   found=$(kubectl -n slipway-database get daemonset mysql --ignore-not-found -o name) || return 1
-  [ -z "$found" ] || paired || { echo "MySQL does not replicate${node:+, so $node may not restart}"; return 1; }
+  [ -z "$found" ] || paired || { echo "MySQL is not replicating${node:+, so $node cannot be restarted safely}"; return 1; }
 }

@@ -46,7 +46,7 @@ const steps: Steps<'database', 'mysql-pair'> = (target, { replication }) => {
     applied: `\n${begin}`,
     actSeconds: 720,
     whole: 'paired',
-    called: 'the pair of MySQL',
+    called: 'the MySQL primary and replica',
   });
 };
 export default steps;

@@ -72,13 +72,13 @@ export function apiServerFiles({ plan }: Context, host: Target): Step[] {
         manifest: '/etc/kubernetes/manifests/kube-apiserver.yaml',
         stamps: '/var/lib/slipway/stamps',
       })
-    : "echo 'The audit policy is written'";
+    : "echo 'The audit policy is installed'";
   return [
     step({
       ...{ action, host: host.name, phase: 'runtime', needs: [], files },
       observe: `${inPlace}\nexit 0`,
       act: installKey,
-      verify: `${inPlace}\necho 'The files of the API server are in place'`,
+      verify: `${inPlace}\necho 'The API server configuration files are installed'`,
       estimateSeconds: 1,
     }),
   ];

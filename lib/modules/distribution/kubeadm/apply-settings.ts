@@ -39,7 +39,7 @@ function kubeletLease({ first }: Context, host: Target): Step {
     verify: `${isSet}
 ${waitFor}
 wait_for 60 'the kubelet' curl -sSf -m 5 --noproxy '*' http://127.0.0.1:10248/healthz
-echo 'The kubelet runs with the shorter lease'`,
+echo 'The kubelet is running with the shorter node lease'`,
     estimateSeconds: 0,
   });
 }
@@ -61,7 +61,7 @@ export function applySettings(context: Context): Step[] {
     ...flags.map((flag) => added(flag.component, flag)),
     ...settings.volumes.map(({ name, mountPath, readOnly }) => `with_volume ${name} ${mountPath} ${readOnly}`),
   ].join('\n');
-  const hasFlags = `has_flag() { grep -qF -- "$2" "/etc/kubernetes/manifests/$1.yaml" || { echo "$1 runs without $2" >&2; exit 1; }; }
+  const hasFlags = `has_flag() { grep -qF -- "$2" "/etc/kubernetes/manifests/$1.yaml" || { echo "$1 is missing the flag $2" >&2; exit 1; }; }
 ${flags.map((flag) => `has_flag ${manifests[flag.component]} ${quote(`--${flag.name}=${isRepeatable(flag) ? flag.value : ''}`)}`).join('\n')}`;
   const action = 'control-plane-settings';
   const planes = controlPlanes.map((host, index) => {
@@ -77,8 +77,8 @@ ${flags.map((flag) => `has_flag ${manifests[flag.component]} ${quote(`--${flag.n
       verify: `${hasFlags}
 ${apiReady}
 ${waitFor}
-wait_for 90 'the API server of ${host.name}' api_ready ${host.address}:6443
-echo 'The control plane of ${host.name} runs with the new flags'`,
+wait_for 90 'the API server on ${host.name}' api_ready ${host.address}:6443
+echo 'The control plane on ${host.name} is running with the new flags'`,
       deadlineSeconds: { act: 1500 },
       estimateSeconds: 0,
     });

@@ -38,5 +38,5 @@ edit_cluster_configuration() { # EDITS: one filter with its arguments on each li
   [ "$new" != "$now" ] || return 0
   kubectl -n kube-system create configmap kubeadm-config --from-literal=ClusterConfiguration="$new"$'\n' --dry-run=client -o yaml |
     kubectl apply --server-side --force-conflicts -f - > /dev/null
-  echo 'The ConfigMap kubeadm-config has the new flags'
+  echo 'Updated the flags in ConfigMap kubeadm-config'
 }

@@ -7,15 +7,15 @@
 
 if [ -f "$manifest" ] && { [ -f "$stamps/kubeadm-init" ] || [ -f "$stamps/join-finish" ]; }; then
   if ! grep -qF -- "--encryption-provider-config=$to" "$manifest"; then
-    echo 'This cluster was installed without encryption of Secrets, and Slipway does not turn it on later: API servers that lack the key could not read what the others write. Turn off kubernetes.encryptSecrets in the plan' >&2
+    echo 'This cluster was installed without Secret encryption, and Slipway cannot enable it afterwards: API servers without the key could not read Secrets written by the others. Turn off kubernetes.encryptSecrets in the plan' >&2
     exit 1
   fi
   if [ -f "$to" ] && ! cmp -s "$from" "$to"; then
-    echo "$to is not the one that is stored with this plan. It is left unchanged: with another key no Secret could be read. Use the plan that installed this cluster, or restore Slipway's backup" >&2
+    echo "$to does not match the encryption key stored with this plan. It was left unchanged, because a different key would make all Secrets unreadable. Use the plan that installed this cluster, or restore Slipway's backup" >&2
     exit 1
   fi
 fi
 install -D -m 0600 "$from" "$to.new"
 sync "$to.new"
 mv -f "$to.new" "$to"
-echo 'The encryption key is in place'
+echo 'The encryption key is installed'

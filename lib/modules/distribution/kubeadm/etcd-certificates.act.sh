@@ -13,7 +13,7 @@ rm $folder/pki/etcd/ca.*
 made=$(find $folder/pki -name '*.crt' -printf '%P\n')
 for file in $made; do
   openssl verify -CAfile $pki/etcd/ca.crt "$folder/pki/$file" > /dev/null 2>&1 || {
-    echo "The authority in $pki/etcd/ca.crt is not the one that this plan installed, so nothing is changed. Renew from the plan that made this cluster" >&2
+    echo "The CA in $pki/etcd/ca.crt was not installed by this plan, so nothing was changed. Renew the certificates from the plan that created this cluster" >&2
     exit 1
   }
 done

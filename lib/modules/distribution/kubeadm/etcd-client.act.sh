@@ -15,7 +15,7 @@ mkdir -p $stamps
 if [ ! -f $stamps/kubeadm-init ] && mine $begun; then attempt=1; fi
 if [ -z "$attempt" ] && [ -e /etc/kubernetes/kubelet.conf ]; then only_mine $begun; fi
 if [ -n "$attempt" ] && { [ -e /etc/kubernetes/kubelet.conf ] || [ -n "$(ls -A /etc/kubernetes/manifests 2>/dev/null)" ]; }; then
-  echo 'Clearing what an attempt that did not end left behind (no other host can have joined it)'
+  echo 'Cleaning up after an incomplete kubeadm init (no other host can have joined yet)'
   kubeadm reset --force 2>&1 | uncoloured
   clear_pod_network
 fi
@@ -33,16 +33,16 @@ all_vote() {
   local member
   for member in $members; do etcd_votes "$member" || return 1; done
 }
-wait_for 240 'the votes of all etcd members' all_vote
+wait_for 240 'all etcd members to become voting members' all_vote
 if [ ! -f $stamps/kubeadm-init ]; then
   every='"key":"AA==","range_end":"AA=="'
   count=$(etcd_ask "${members%% *}" kv/range "{$every,\"count_only\":true}" | { grep -o '"count":"[0-9]*"' || true; } | cut -d'"' -f4)
   if [ -n "$count" ] && [ -z "$attempt" ]; then
-    echo "etcd holds $count keys of a cluster that this host did not begin, so nothing is changed. To begin a new one, install the etcd hosts anew" >&2
+    echo "etcd contains $count keys of another cluster, so nothing was changed. To create a new cluster, reinstall the etcd hosts" >&2
     exit 1
   fi
   if [ -n "$count" ]; then
-    echo "Removing the $count keys that the attempt left in etcd"
+    echo "Removing $count keys that the incomplete attempt left in etcd"
     etcd_ask "${members%% *}" kv/deleterange "{$every}" >/dev/null
   fi
   mark $begun

@@ -83,7 +83,7 @@ test('no empty etcd begins beside a cluster whose etcd is down', () => {
   const programs = { kubeadm: 'true', systemctl: 'true', curl: 'exit 7', timeout: 'true' };
   const { exitCode, said } = runWith(programs, here(act));
   expect(exitCode).toBe(1);
-  expect(said).toContain('The cluster of 10.0.0.11 exists');
+  expect(said).toContain('A cluster already exists on 10.0.0.11');
   expect(has('etc/kubernetes/manifests')).toBe(false);
 });
 
@@ -91,7 +91,7 @@ test('a cluster begins on an empty etcd only, or on what its own attempt left', 
   const full = `${votes}\n  *kv/range*) echo '{"count":"12"}' ;;`;
   const refused = run('etcd-client/node-1', full);
   expect(refused).toMatchObject({ exitCode: 1, asked: [] });
-  expect(refused.said).toContain('etcd holds 12 keys of a cluster that this host did not begin');
+  expect(refused.said).toContain('etcd contains 12 keys of another cluster');
 
   put('var/lib/slipway/stamps/kubeadm-init-begun', 'etcd-hosts\n');
   const cleared = run('etcd-client/node-1', full);

@@ -46,9 +46,9 @@ etcd_votes ${host.address} >/dev/null || exit 1`,
     }),
     // the first ones vote only when a majority has begun: that is what the control plane waits for
     verify: `${waitFor}
-listens() { timeout 2 bash -c ': < /dev/tcp/${host.address}/2380' 2>/dev/null || { echo 'etcd does not listen'; return 1; }; }
-wait_for 180 'the etcd of ${host.name}' listens
-echo 'etcd runs on ${host.name}'`,
+listens() { timeout 2 bash -c ': < /dev/tcp/${host.address}/2380' 2>/dev/null || { echo 'etcd is not listening on port 2380'; return 1; }; }
+wait_for 180 'etcd on ${host.name}' listens
+echo 'etcd is running on ${host.name}'`,
     deadlineSeconds: { act: 500, verify: 200 },
     estimateSeconds: 8,
   });
@@ -94,7 +94,7 @@ export function etcdServers(host: Place, members: Place[]): Omit<StepDraft, 'pha
     act: `${functions}\nuse_members`,
     verify: `${functions}
 wait_for 60 'the API server' uses_members
-echo 'The API server of ${host.name} asks etcd on ${members.map(({ name }) => name).join(', ')}'`,
+echo 'The API server on ${host.name} uses etcd on ${members.map(({ name }) => name).join(', ')}'`,
     estimateSeconds: 1,
   };
 }

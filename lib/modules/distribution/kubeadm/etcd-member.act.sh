@@ -15,7 +15,7 @@ folder=/run/slipway/etcd-member begun=/var/lib/slipway/stamps/join-begun own=htt
 mkdir -p /var/lib/slipway/stamps
 if [ -e /etc/kubernetes/pki ] || [ -n "$(ls -A /etc/kubernetes/manifests 2>/dev/null)" ]; then only_mine $begun; fi
 if [ -e /etc/kubernetes/kubelet.conf ]; then
-  echo "$name is a node of a cluster. Remove it from there (kubeadm reset) before it runs etcd alone" >&2
+  echo "$name is already a Kubernetes node. Remove it from its cluster (kubeadm reset) before using it as a dedicated etcd host" >&2
   exit 1
 fi
 mark $begun
@@ -35,12 +35,12 @@ join() {
   local id members
   id=$(grep -o '"ID":"[0-9]*"' <<< "$known" | cut -d'"' -f4 || true)
   if [ -n "$id" ]; then
-    echo "etcd knows this host from before it was installed anew: its old member is removed"
-    etcd_ask "$voter" cluster/member/remove "{\"ID\":\"$id\"}" >/dev/null || { echo 'etcd refuses: too few of its other members are healthy. Start those first' >&2; exit 1; }
+    echo "This host was reinstalled and is still listed in etcd. Removing its old member"
+    etcd_ask "$voter" cluster/member/remove "{\"ID\":\"$id\"}" >/dev/null || { echo 'etcd refused to remove the old member: too few of the other members are healthy. Start them first' >&2; exit 1; }
   fi
   # refused until all others have been connected for some seconds
-  added() { etcd_ask "$voter" cluster/member/add "{\"peerURLs\":[\"$own\"],\"isLearner\":true}" > $folder/added || { echo 'etcd takes no new member yet'; return 1; }; }
-  wait_for 60 'the other members' added
+  added() { etcd_ask "$voter" cluster/member/add "{\"peerURLs\":[\"$own\"],\"isLearner\":true}" > $folder/added || { echo 'etcd does not accept a new member yet'; return 1; }; }
+  wait_for 60 'the other etcd members' added
   members=$(tr '{' '\n' < $folder/added | sed -n 's/.*"name":"\([^"]*\)", *"peerURLs":\["\([^"]*\)".*/\1=\2/p' | sort -u | paste -sd,)
   sed -i "s|^\( *value: \).*$name=$own.*|\1$members,$name=$own|; s|^\( *value: \)new$|\1existing|" $folder/kubeadm.yaml
 }
@@ -52,7 +52,7 @@ if [ ! -d "$data/member" ]; then
   else
     for plane in $planes; do
       if timeout 2 bash -c ': < "/dev/tcp/$0/10250"' "$plane" 2>/dev/null; then
-        echo "The cluster of $plane exists, this host has no data of its etcd, and no other member votes. Start the other etcd hosts first" >&2
+        echo "A cluster already exists on $plane, but this host has no etcd data and no other voting member is available. Start the other etcd hosts first" >&2
         exit 1
       fi
     done
@@ -70,6 +70,6 @@ systemctl restart kubelet
 # A learner has no vote, so that it can't cost the others their majority while it copies their data.
 if [ -n "$voter" ]; then
   learner=$(etcd_members "$voter" | awk -v url="$own" '$2 == "learner" && $4 == url { print $1 }')
-  promoted() { etcd_ask "$voter" cluster/member/promote "{\"ID\":\"$learner\"}" >/dev/null || { echo 'it still copies the data'; return 1; }; }
-  [ -z "$learner" ] || wait_for 240 "the etcd member of $name" promoted
+  promoted() { etcd_ask "$voter" cluster/member/promote "{\"ID\":\"$learner\"}" >/dev/null || { echo 'the learner is still catching up'; return 1; }; }
+  [ -z "$learner" ] || wait_for 240 "promotion of the etcd member on $name" promoted
 fi

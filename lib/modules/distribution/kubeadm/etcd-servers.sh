@@ -21,12 +21,12 @@ with_members() { # kubeadm's ClusterConfiguration on standard input, with them
 started_with_members() {
   local process
   process=$(processes kube-apiserver) || { echo 'the API server has not started yet'; return 1; }
-  are_members "$(tr '\0' '\n' < "/proc/$process/cmdline" | sed -n 's/^--etcd-servers=//p')" || { echo 'the API server of before still runs'; return 1; }
+  are_members "$(tr '\0' '\n' < "/proc/$process/cmdline" | sed -n 's/^--etcd-servers=//p')" || { echo 'the previous API server process is still running'; return 1; }
 }
 are_noted() {
   local now
-  now=$(noted) || { echo 'the API does not answer'; return 1; }
-  are_members "$(sed -n '/^etcd:/,/^[^ ]/s/^ *- //p' <<< "$now")" || { echo 'kubeadm notes other members of etcd'; return 1; }
+  now=$(noted) || { echo 'the Kubernetes API is not responding'; return 1; }
+  are_members "$(sed -n '/^etcd:/,/^[^ ]/s/^ *- //p' <<< "$now")" || { echo 'ConfigMap kubeadm-config lists different etcd endpoints'; return 1; }
 }
 note_members() {
   local now
@@ -38,7 +38,7 @@ note_members() {
 # A host that joins later takes them from kubeadm's notes, and an API server that is stopped from its manifest.
 uses_members() {
   [ -f $manifest ] || return 0
-  are_members "$(etcd_servers)" || { echo "the API server asks $(etcd_servers)"; return 1; }
+  are_members "$(etcd_servers)" || { echo "the API server uses the etcd endpoints $(etcd_servers)"; return 1; }
   processes kube-apiserver > /dev/null || return 0
   started_with_members && are_noted
 }
@@ -46,7 +46,7 @@ use_members() {
   local runs=yes
   processes kube-apiserver > /dev/null || runs=''
   # Before the API server stops: it may be the only one.
-  [ -z "$runs" ] || are_noted > /dev/null || wait_for 120 'the API' note_members
+  [ -z "$runs" ] || are_noted > /dev/null || wait_for 120 'the Kubernetes API' note_members
   if ! are_members "$(etcd_servers)"; then
     # beside the folder: the kubelet would take a half-written file for a pod
     (umask 077; sed "s|^\( *- --etcd-servers=\).*|\1$servers|" $manifest > /etc/kubernetes/kube-apiserver.yaml.new)
@@ -54,6 +54,6 @@ use_members() {
     mv /etc/kubernetes/kube-apiserver.yaml.new $manifest
   fi
   [ -n "$runs" ] || return 0
-  wait_for 240 'the API server to start again' started_with_members
+  wait_for 240 'the API server to restart' started_with_members
   wait_for 240 'the API server' api_ready "$own:6443"
 }

@@ -20,36 +20,36 @@ if namesake $begun; then
 fi
 # kubeadm reset deletes the certificates and leaves the stamp
 if [ -f $ended ] && [ -f /etc/kubernetes/pki/ca.crt ]; then
-  echo 'The cluster was initialized before; starting what is stopped'
+  echo 'The cluster is already initialized. Starting any stopped services'
   systemctl start containerd kubelet
-  wait_for 180 "the API server of $name" api_ready "$own"
+  wait_for 180 "the API server on $name" api_ready "$own"
   root_kubeconfig
   exit 0
 fi
 # hosts join only a cluster that has its stamp here: another control plane is of one from before this host was set up anew
 for other in $others; do
   if curl -sk --noproxy '*' -o /dev/null -m 2 "https://$other:6443/readyz"; then
-    echo "$other still runs a control plane, and $name is in no cluster: kubeadm init would begin a second one beside it" >&2
+    echo "$other still runs a control plane, and $name is in no cluster: kubeadm init would create a second cluster" >&2
     exit 1
   fi
 done
 if [ -f $ended ]; then
   if [ -d "$data/member" ] || [ -e /etc/kubernetes/kubelet.conf ]; then
-    echo "$name has lost /etc/kubernetes/pki but still has data of its cluster. Restore that folder, or run Reset hosts to start over" >&2
+    echo "$name has lost /etc/kubernetes/pki but still has cluster data. Restore that directory, or run Reset hosts to start over" >&2
     exit 1
   fi
-  echo 'This host was reset by hand; a new cluster begins'
+  echo 'This host was reset manually. Creating a new cluster'
   clear_pod_network
   rm $ended
 fi
 if [ -d /etc/kubernetes/manifests ] && [ -n "$(ls -A /etc/kubernetes/manifests)" ] || [ -e /etc/kubernetes/kubelet.conf ]; then
   only_mine $begun
-  echo 'Clearing what an attempt that did not end left behind (no other host can have joined it)'
+  echo 'Cleaning up after an incomplete kubeadm init (no other host can have joined yet)'
   kubeadm reset --force 2>&1 | uncoloured
   clear_pod_network
 fi
 if [ -n "$endpoint" ] && curl -sk --noproxy '*' -o /dev/null -m 2 "https://$endpoint/readyz" && ! curl -sk --noproxy '*' -o /dev/null -m 2 "https://$own/readyz"; then
-  echo "An API server already answers at $endpoint, and it is not on this host" >&2
+  echo "An API server on another host already responds at $endpoint" >&2
   exit 1
 fi
 . lib/modules/distribution/kubeadm/images-there.sh

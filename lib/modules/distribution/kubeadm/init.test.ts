@@ -27,7 +27,7 @@ test('another tag of the same image is not enough: it is pulled, or named before
   expect(ask(have, 0).exitCode).toBe(0);
   const { exitCode, said } = ask(have, 1);
   expect(exitCode).toBe(1);
-  expect(said).toContain("can't pull: registry.k8s.io/etcd:3.6.8-0.");
+  expect(said).toContain('cannot pull: registry.k8s.io/etcd:3.6.8-0.');
 });
 
 test('a first host that was reinstalled or reset begins a cluster only when nothing is left of the old one', () => {
@@ -53,7 +53,7 @@ test('a first host that was reinstalled or reset begins a cluster only when noth
     writeFileSync(join(root, 'var/lib/slipway/stamps/kubeadm-init'), '');
     expect(begun('10.0.0.13')).not.toContain('it begins');
     mkdirSync(join(root, 'var/lib/etcd/member'), { recursive: true });
-    expect(begun('10.9.9.9')).toContain('still has data of its cluster');
+    expect(begun('10.9.9.9')).toContain('still has cluster data');
     rmSync(join(root, 'var/lib/etcd'), { recursive: true });
     expect(begun('10.9.9.9')).toContain('it begins');
   } finally {

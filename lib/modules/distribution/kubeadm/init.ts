@@ -72,9 +72,9 @@ cmp -s /root/.kube/config /etc/kubernetes/admin.conf || exit 1`,
     }),
     verify: `${apiReady}
 ${waitFor}
-[ -f ${done} ] || { echo 'kubeadm init has not ended' >&2; exit 1; }
-wait_for 90 'the API server of ${first.name}' api_ready ${own}
-echo 'The API server of ${first.name} is ready'
+[ -f ${done} ] || { echo 'kubeadm init has not completed' >&2; exit 1; }
+wait_for 90 'the API server on ${first.name}' api_ready ${own}
+echo 'The API server on ${first.name} is ready'
 kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://${own} get node ${quote(first.name)} -o name`,
     outputs: [caCertHash, adminKubeconfig(context.plan)],
     deadlineSeconds: { act: 600 },

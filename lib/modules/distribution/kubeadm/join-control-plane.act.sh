@@ -13,14 +13,14 @@ finish() {
 mkdir -p /var/lib/slipway/stamps
 if [ -f $ended ] && [ -f /etc/kubernetes/kubelet.conf ]; then
   ! namesake $begun || only_mine $begun
-  echo 'This host joined before; starting what is stopped'
+  echo 'This host has already joined. Starting any stopped services'
   systemctl start containerd kubelet
   finish
   exit 0
 fi
 if [ -e /etc/kubernetes/kubelet.conf ] || [ -e /etc/kubernetes/bootstrap-kubelet.conf ] || [ -n "$(ls -A /etc/kubernetes/manifests 2>/dev/null)" ]; then
   only_mine $begun
-  echo 'Clearing what an attempt that did not end left on this host'
+  echo 'Cleaning up after an incomplete join'
   kubeadm reset --force 2>&1 | uncoloured
   clear_pod_network
 fi

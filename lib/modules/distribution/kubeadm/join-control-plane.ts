@@ -37,7 +37,7 @@ cmp -s /root/.kube/config /etc/kubernetes/admin.conf || exit 1`,
     act: scriptFile('lib/modules/distribution/kubeadm/join-control-plane.act.sh', ownerParameters(context.owner)),
     verify: `${apiReady}
 ${waitFor}
-wait_for 180 'the API server of ${host.name}' api_ready ${own}
+wait_for 180 'the API server on ${host.name}' api_ready ${own}
 api_ready ${own}`,
     deadlineSeconds: { act: 600, verify: 200 },
     estimateSeconds: 20,

@@ -39,13 +39,13 @@ export function joinCredentials(context: Context): Step {
 if [ -n "$(find ${stamp} -mmin -90 2>/dev/null)" ] && [ "$(cut -d' ' -f1 ${stamp})" = @{sha256:${credentials.path}} ]; then exit 0; fi
 joined || exit 1`,
     act: `read -r token < ${credentials.path}
-echo 'Making a bootstrap token for this run'
+echo 'Creating a bootstrap token for this run'
 kubeadm token delete "$(printf %s "$token" | cut -d. -f1)" >/dev/null 2>&1 || true
 kubeadm token create "$token" --ttl 2h >/dev/null
 echo 'Uploading the control plane certificates'
 kubeadm init phase upload-certs --upload-certs --config ${config.path} --skip-certificate-key-print | ${withoutColours}
 sha256sum < ${credentials.path} > ${stamp}`,
-    verify: `[ "$(cut -d' ' -f1 ${stamp})" = @{sha256:${credentials.path}} ] || { echo 'credentials are of another run' >&2; exit 1; }
+    verify: `[ "$(cut -d' ' -f1 ${stamp})" = @{sha256:${credentials.path}} ] || { echo 'The join credentials belong to a different run' >&2; exit 1; }
 kubectl -n kube-system get secret kubeadm-certs -o name`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,

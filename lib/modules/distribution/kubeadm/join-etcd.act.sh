@@ -11,7 +11,7 @@ start_manifests() { mkdir -p /etc/kubernetes/manifests; mv /var/lib/slipway/mani
 # Ends the script where the member votes already.
 make_way() {
   local member removed
-  member=$(my_member) || { echo 'No other control plane answers for etcd, so nothing is changed' >&2; exit 1; }
+  member=$(my_member) || { echo 'etcd is not responding on any other control plane, so nothing was changed' >&2; exit 1; }
   case $member in
     '') ;;
     *' voter started '*)
@@ -21,12 +21,12 @@ make_way() {
         kubeadm join phase etcd-join --config $config 2>&1 | uncoloured
       fi
       if [ -d "$data/member" ]; then
-        echo 'The etcd member of this host votes already'
+        echo 'This host is already a voting etcd member'
         start_manifests
         systemctl start kubelet
         exit 0
       fi
-      echo "etcd knows this host from before it was installed anew: its data is gone from $data" ;;
+      echo "This host was reinstalled: it is still listed in etcd, but has no data in $data" ;;
   esac
   if [ -n "$member" ]; then
     id=${member%% *}
@@ -35,7 +35,7 @@ make_way() {
     for peer in $peers; do
       if etcd_ask "$peer" cluster/member/remove "{\"ID\":\"$id\"}" >/dev/null; then removed=1; break; fi
     done
-    [ "${removed:-}" = 1 ] || { echo "No control plane removed it: etcd refuses while too few of its other members are healthy. Start those first" >&2; exit 1; }
+    [ "${removed:-}" = 1 ] || { echo "Could not remove the old etcd member: etcd refuses while too few of the other members are healthy. Start them first" >&2; exit 1; }
     # a container of the failed attempt may still write there
     for container in $(ctr -n k8s.io containers ls -q 'labels."io.kubernetes.container.name"==etcd' 2>/dev/null); do
       ctr -n k8s.io tasks kill -s KILL "$container" >/dev/null 2>&1 || true
@@ -51,6 +51,6 @@ for attempt in 1 2 3; do
   make_way
   try_join $said phase etcd-join --config $config
   [ "$join_status" != 0 ] && [ $attempt != 3 ] && grep -q 'error.*: context deadline exceeded$' $said || exit "$join_status"
-  echo 'etcd answered too late for kubeadm: looking again in 10 s'
+  echo 'kubeadm timed out waiting for etcd. Checking again in 10 s'
   sleep 10
 done

@@ -8,7 +8,7 @@ while true; do
   try_join $folder/said --config $folder/kubeadm.yaml
   [ "$join_status" != 0 ] || break
   grep -q 'already exists in the cluster' $folder/said && [ "$SECONDS" -lt 120 ] || exit "$join_status"
-  echo 'Kubernetes still takes the node of that name for Ready: trying again in 10 s'
+  echo 'Kubernetes still reports a node with this name as Ready: trying again in 10 s'
   sleep 10
   kubeadm reset --force >/dev/null 2>&1
 done

@@ -13,15 +13,15 @@ if [ -e /etc/kubernetes/kubelet.conf ] || [ -e /etc/kubernetes/bootstrap-kubelet
   only_mine $begun
   member=
   if [ -e /etc/kubernetes/pki/etcd/healthcheck-client.key ]; then
-    member=$(my_member) || { echo 'No other control plane answers for etcd, so nothing is changed' >&2; exit 1; }
+    member=$(my_member) || { echo 'etcd is not responding on any other control plane, so nothing was changed' >&2; exit 1; }
   fi
   if [[ $member == *' voter started '* ]] && [ -d "$data/member" ]; then
-    echo 'The etcd member of this host votes: it is left alone, what is stopped is started'
+    echo 'This host is already a voting etcd member, so it is not reset. Starting any stopped services'
     mv -n $waiting/*.yaml /etc/kubernetes/manifests/ 2>/dev/null || true
     systemctl start containerd kubelet
     exit 0
   fi
-  echo 'Clearing what an attempt that did not end left on this host'
+  echo 'Cleaning up after an incomplete join'
   # the member itself, if there is one, is removed by the next step, with certificates made anew; until that has seen
   # that it does not vote, its data is only put aside
   kubeadm reset --force --skip-phases=remove-etcd-member 2>&1 | uncoloured

@@ -12,7 +12,7 @@ export function joinWorker(context: Context, host: Target): Step {
   const folder = '/run/slipway/join-worker';
   const begun = stampPath('join-begun');
   const done = stampPath('join-worker');
-  const node = `node() { kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node ${quote(host.name)} -o name >/dev/null 2>&1 || { echo '${host.name} is not a node'; return 1; }; }`;
+  const node = `node() { kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node ${quote(host.name)} -o name >/dev/null 2>&1 || { echo 'Node ${host.name} not found'; return 1; }; }`;
   return step({
     action: 'join-worker',
     host: host.name,
@@ -40,8 +40,8 @@ node >/dev/null || exit 1`,
     }),
     verify: `${node}
 ${waitFor}
-wait_for 60 'the node' node
-echo '${host.name} is a node'`,
+wait_for 60 'the node to register' node
+echo '${host.name} has joined the cluster'`,
     deadlineSeconds: { act: 400 },
     estimateSeconds: 6,
   });

@@ -106,7 +106,7 @@ test('a worker that was installed anew waits until Kubernetes gives its name fre
 esac`;
   const programs = { kubeadm, sleep: 'true', systemctl: 'true', kubectl: 'exit 1', ip: 'true', ctr: 'true' };
   const { exitCode, said } = runWith(programs, script);
-  expect(said).toContain('still takes the node of that name for Ready');
+  expect(said).toContain('still reports a node with this name as Ready');
   expect(exitCode).toBe(0);
   expect(readdirSync(join(root, 'run/slipway/join-worker'))).toEqual([]);
   // Another failure ends the step at once.

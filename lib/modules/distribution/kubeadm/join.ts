@@ -9,13 +9,7 @@ import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import { apiServerFileSteps } from './api-server-files';
 import { etcdFolder } from './etcd-folder';
-import { withoutColours } from './init';
 import { joinConfig } from './kubeadm-config';
-
-/** bash: the admin kubeconfig for root on a control plane; one that is not kubeadm's is kept beside it. */
-const rootKubeconfig = `mkdir -p /root/.kube
-if [ -f /root/.kube/config ] && ! cmp -s /root/.kube/config /etc/kubernetes/admin.conf; then cp -p /root/.kube/config /root/.kube/config.slipway; fi
-install -m 0600 /etc/kubernetes/admin.conf /root/.kube/config`;
 
 const memberParameters = (context: Context, host: Target) => ({
   address: host.address,
@@ -54,9 +48,9 @@ joined >/dev/null || exit 1`,
     }),
     verify: `${waitFor}
 kubelet_runs() { systemctl is-active --quiet kubelet || { echo 'kubelet is not active'; return 1; }; }
-[ -f /etc/kubernetes/pki/etcd/peer.crt ] || { echo 'no certificates for etcd' >&2; exit 1; }
+[ -f /etc/kubernetes/pki/etcd/peer.crt ] || { echo 'The etcd peer certificate is missing' >&2; exit 1; }
 wait_for 30 kubelet kubelet_runs
-echo 'Certificates and manifests are made, kubelet runs'`,
+echo 'Certificates and manifests are created, and the kubelet is running'`,
     deadlineSeconds: { act: 300 },
     estimateSeconds: 5,
   });
@@ -91,9 +85,9 @@ api_ready ${own} >/dev/null || exit 1`,
     verify: `${etcdFunctions}
 ${apiReady}
 ${waitFor}
-wait_for 120 'the vote of the etcd member of ${host.name}' etcd_votes ${host.address}
-wait_for 180 'the API server of ${host.name}' api_ready ${own}
-echo 'The etcd member of ${host.name} votes, and its API server is ready'`,
+wait_for 120 '${host.name} to become a voting etcd member' etcd_votes ${host.address}
+wait_for 180 'the API server on ${host.name}' api_ready ${own}
+echo '${host.name} is a voting etcd member, and its API server is ready'`,
     deadlineSeconds: { act: 600, verify: 320 },
     estimateSeconds: 12,
   });
@@ -103,7 +97,7 @@ echo 'The etcd member of ${host.name} votes, and its API server is ready'`,
 export function joinFinish(context: Context, host: Target): Step {
   const folder = '/run/slipway/join-finish';
   const done = stampPath('join-finish');
-  const node = `node() { kubectl --kubeconfig /etc/kubernetes/admin.conf get node ${quote(host.name)} -o name >/dev/null 2>&1 || { echo '${host.name} is not a node'; return 1; }; }`;
+  const node = `node() { kubectl --kubeconfig /etc/kubernetes/admin.conf get node ${quote(host.name)} -o name >/dev/null 2>&1 || { echo 'Node ${host.name} not found'; return 1; }; }`;
   return step({
     action: 'join-finish',
     host: host.name,
@@ -116,20 +110,11 @@ export function joinFinish(context: Context, host: Target): Step {
 [ -f ${done} ] && cmp -s ${done} /etc/kubernetes/pki/ca.crt || exit 1
 node >/dev/null || exit 1
 cmp -s /root/.kube/config /etc/kubernetes/admin.conf || exit 1`,
-    act: `# started before this API server was there, kubelet asks for its certificate and reads Services less and less often
-# (half a minute and more was seen); started anew it does at once, and the static pods go on
-systemctl restart kubelet
-# the label is what kubeadm does last: with it the join has ended, and the credentials for one may have, too
-if [ -z "$(kubectl get node ${quote(host.name)} -l node-role.kubernetes.io/control-plane -o name 2>/dev/null)" ]; then
-  kubeadm join phase kubelet-wait-bootstrap --config ${folder}/kubeadm.yaml 2>&1 | ${withoutColours}
-  kubeadm join phase control-plane-join all --config ${folder}/kubeadm.yaml 2>&1 | ${withoutColours}
-fi
-${rootKubeconfig}
-cp /etc/kubernetes/pki/ca.crt ${done}`,
+    act: scriptFile('lib/modules/distribution/kubeadm/join-finish.act.sh', { name: host.name }),
     verify: `${node}
 ${waitFor}
-wait_for 60 'the node' node
-echo '${host.name} is a control plane'`,
+wait_for 60 'the node to register' node
+echo '${host.name} has joined as a control plane'`,
     deadlineSeconds: { act: 400 },
     estimateSeconds: 5,
   });

@@ -100,7 +100,7 @@ ${stamp.check}
 systemctl is-enabled --quiet kubelet || exit 1${ownResolver ? `\n${resolvConf}\nresolv_conf | cmp -s - ${resolvDropIn} || exit 1` : ''}`,
     act: `${stamp.define}
 ${ownResolver ? `${resolvConf}\nresolv_conf > ${resolvDropIn}` : `rm -f ${resolvDropIn}`}
-echo 'kubeadm, kubectl, kubelet'
+echo 'Installing kubeadm, kubectl and kubelet'
 ${install}
 ${stamp.write}
 systemctl daemon-reload
@@ -110,7 +110,7 @@ if systemctl is-active --quiet kubelet; then
   systemctl restart kubelet
 fi`,
     verify: `found=$(kubeadm version -o short)
-[ "$found" = ${version} ] || { echo "kubeadm is $found, needed ${version}" >&2; exit 1; }
+[ "$found" = ${version} ] || { echo "Found kubeadm $found, expected ${version}" >&2; exit 1; }
 echo "kubeadm $found"
 systemctl is-enabled --quiet kubelet || { echo 'kubelet is not enabled' >&2; exit 1; }`,
     deadlineSeconds: { act: 300 },

@@ -9,7 +9,7 @@ restart() { kubectl -n kube-system rollout restart daemonset kube-proxy; }
 roll_back() {
   apply "$previous"
   restart
-  echo 'kube-proxy does not run with the new settings and was rolled back. Correct the kubeadm override, then run the plan again' >&2
+  echo 'kube-proxy failed to start with the new settings and was rolled back. Correct the kubeadm override, then run the plan again' >&2
 }
 same_cluster "$folder/kubeadm.yaml"
 previous=$(kubectl -n kube-system get configmap kube-proxy -o yaml | sed -E '/^  (resourceVersion|uid|creationTimestamp):/d')

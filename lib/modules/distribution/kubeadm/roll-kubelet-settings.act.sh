@@ -10,7 +10,7 @@ roll_back() {
   cp -p $rollback/* /var/lib/kubelet/
   rm -rf $rollback
   systemctl restart kubelet
-  echo 'The kubelet does not run with the new settings and was rolled back. Correct the kubeadm override, then run the plan again' >&2
+  echo 'The kubelet failed to start with the new settings and was rolled back. Correct the kubeadm override, then run the plan again' >&2
 }
 [ -f "$folder/kubelet.yaml" ] || same_cluster "$folder/scratch.yaml"
 if [ ! -d $rollback ]; then

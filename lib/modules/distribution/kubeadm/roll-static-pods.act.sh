@@ -48,7 +48,7 @@ roll_back() {
     mv /etc/kubernetes/.rollback.yaml "$manifests/${saved##*/}"
   done
   rm -rf "$rollback"
-  echo 'The new settings do not work, and this host was rolled back. Correct the kubeadm override, then run the plan again' >&2
+  echo 'A static pod failed to start with the new settings, so this host was rolled back. Correct the kubeadm override, then run the plan again' >&2
 }
 rewrite_all() (
   trap roll_back EXIT
@@ -63,12 +63,12 @@ rewrite_all() (
 # An interrupted attempt has checked this, and may have left the API server down.
 [ -d "$rollback" ] || same_cluster "$folder/kubeadm.yaml"
 if grep -qs -- --encryption-provider-config= $manifests/kube-apiserver.yaml && ! grep -q encryption-provider-config "$folder/kubeadm.yaml"; then
-  echo 'Secrets of this cluster are encrypted and would become unreadable. Turn encryption back on in the plan' >&2
+  echo 'Secrets in this cluster are encrypted and would become unreadable. Turn encryption back on in the plan' >&2
   exit 1
 fi
 if [[ $part == etcd ]]; then
   [ "$(readlink -m "$(sed -n 's/^ *- --data-dir=//p' $manifests/etcd.yaml)")" = "$(readlink -m "$data")" ] ||
-    { echo "The data of etcd is not in $data and can't be moved. Set etcd.local.dataDir back" >&2; exit 1; }
+    { echo "The etcd data directory is not $data and cannot be moved. Revert etcd.local.dataDir in the kubeadm override" >&2; exit 1; }
   for name in server peer; do add_names etcd-$name etcd/$name etcd/ca; done
 fi
 [[ $part != control-plane ]] || add_names apiserver apiserver ca

@@ -8,10 +8,10 @@ same_cluster() {
   kubeadm config validate --config "$1"
   # A host that runs only etcd is not a node.
   [ -f /etc/kubernetes/kubelet.conf ] || return 0
-  wait_for 120 'the API' running_settings
+  wait_for 120 'the Kubernetes API' running_settings
   running=$(running_settings)
   for key in kubernetesVersion controlPlaneEndpoint podSubnet serviceSubnet dnsDomain; do
     found=$(sed -n "s/^ *$key: //p" <<< "$running" | tr -d '"') wanted=$(sed -n "s/^ *$key: //p" "$1" | tr -d '"')
-    [ "$found" = "$wanted" ] || { echo "The cluster has $key $found, and the plan $wanted. Set the plan back to $found" >&2; return 1; }
+    [ "$found" = "$wanted" ] || { echo "$key is $found in the cluster, but $wanted in the plan. Change it back to $found in the plan" >&2; return 1; }
   done
 }

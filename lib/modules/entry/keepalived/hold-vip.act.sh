@@ -7,13 +7,13 @@
 . lib/runbook/wait-for.sh
 # Keepalived may be moving it, or the API server behind it is busy: set by hand then, it would be on two hosts
 if [ -f "$cluster_ca" ] && systemctl is-active --quiet keepalived && grep -qF " $vip/32 " /etc/keepalived/keepalived.conf; then
-  if wait_for 60 "the API at $vip" served 15; then echo "Keepalived has $vip"; exit 0; fi
+  if wait_for 60 "the API at $vip" served 15; then echo "Keepalived already manages $vip"; exit 0; fi
 fi
 if ! held && answers "$vip"; then
-  echo "$vip already answers, and it is not on this host: another machine has the VIP" >&2
+  echo "The virtual IP $vip is already in use by another machine" >&2
   exit 1
 fi
 mkdir -p /var/lib/slipway/stamps
 mark_owner
 ip address replace "$vip/32" dev "$device"
-echo "$vip is on $device until Keepalived takes it over"
+echo "Assigned $vip to $device until Keepalived takes over"

@@ -196,7 +196,7 @@ export function keepalived(context: EntryContext, host: Target): Step {
   // while the address moves from hand to Keepalived no host has it, and a question asked then would hang for its full 3 s
   const served = first
     ? `${apiReady}
-served() { ${holds(vip, quote(interfaceOf(vip, host)))} || curl -sk --noproxy '*' -o /dev/null --connect-timeout 0.5 -m 3 https://${vip.address}:6443/readyz || { echo '${vip.address} does not answer'; return 1; }; api_ready ${vip.address}:6443; }`
+served() { ${holds(vip, quote(interfaceOf(vip, host)))} || curl -sk --noproxy '*' -o /dev/null --connect-timeout 0.5 -m 3 https://${vip.address}:6443/readyz || { echo '${vip.address} is unreachable'; return 1; }; api_ready ${vip.address}:6443; }`
     : '';
   return step({
     action: 'keepalived',
@@ -225,7 +225,7 @@ wait_for 30 'the API at the VIP' served || {
     verify: `${running}
 ${waitFor}
 wait_for 15 'keepalived' running
-${first ? `${served}\nwait_for 60 'the API at the VIP' served\nserved` : "echo 'Keepalived runs'"}`,
+${first ? `${served}\nwait_for 60 'the API at the VIP' served\nserved` : "echo 'Keepalived is running'"}`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: first ? 3 : 1,
   });

@@ -15,13 +15,13 @@ answers_vip() { # VIP PEER
 one_holder() {
   local peer
   if [[ $(ip -4 -o address) != *" $1/"* ]]; then
-    answers "$1" || { echo "$1 does not answer: no host holds it, or the network does not deliver it"; return 1; }
-    echo "Another host holds $1"
+    answers "$1" || { echo "$1 is unreachable: it is not assigned to any host, or the network drops its traffic"; return 1; }
+    echo "$1 is assigned to another host"
     return
   fi
   for peer in "${@:2}"; do
     answers_vip "$1" "$peer" ||
-      { echo "$peer holds $1 as well, or the network does not deliver that address. Allow VRRP (IP protocol 112) between the hosts"; return 1; }
+      { echo "$1 is also assigned to $peer, or the network drops traffic for that address. Allow VRRP (IP protocol 112) between the hosts"; return 1; }
   done
-  echo "Only this host holds $1"
+  echo "$1 is assigned to this host only"
 }

@@ -14,8 +14,8 @@ export const answers = scriptFile('lib/modules/entry/keepalived/answers.sh');
 export function reachVip({ first, vipHolders, hosts }: Context, { address }: Vip): Step[] {
   const other = [...vipHolders, ...hosts].find((host) => host !== first);
   if (!other) return [];
-  const reached = `${answers}\nreached() { answers ${address} || { echo '${address} does not answer'; return 1; }; }`;
-  const advice = `${first.name} holds ${address}, but the network does not deliver it. Register it with your cloud as a high-availability virtual IP, or choose the node balancer or a load balancer for the API`;
+  const reached = `${answers}\nreached() { answers ${address} || { echo '${address} is unreachable'; return 1; }; }`;
+  const advice = `${address} is assigned to ${first.name}, but the network drops its traffic. Register it with your cloud provider as a high-availability virtual IP, or choose the node balancer or a load balancer for the API`;
   return [
     step({
       action: 'reach-vip',
@@ -25,7 +25,7 @@ export function reachVip({ first, vipHolders, hosts }: Context, { address }: Vip
       needs: [stepId('hold-vip', first), ...after('firewall-ready')],
       observe: `${reached}\nreached >/dev/null || exit 1`,
       act: `${reached}\n${waitFor}\nwait_for 45 'the virtual IP' reached || { echo ${quote(advice)} >&2; exit 1; }`,
-      verify: `${reached}\n${stillHolds('reached', 30)}\necho '${address} answers from another host'`,
+      verify: `${reached}\n${stillHolds('reached', 30)}\necho '${address} is reachable from another host'`,
       deadlineSeconds: { act: 120 },
       estimateSeconds: 1,
     }),
@@ -50,7 +50,7 @@ export function verifyHolders(context: EntryContext, needs: string[]): Step[] {
       phase: 'verify',
       needs: [...needs, ...instances.flatMap(({ members }) => members.map((each) => stepId('keepalived', each)))],
       observe: `${proved}\n${settled}\nproved >/dev/null || exit 1`,
-      act: `${proved}\n${waitFor}\nwait_for 60 'exactly one holder of each virtual IP' proved`,
+      act: `${proved}\n${waitFor}\nwait_for 60 'each virtual IP to be assigned to exactly one host' proved`,
       verify: `${proved}\n${stillHolds('proved', 60)}`,
       deadlineSeconds: { act: 180 },
       estimateSeconds: 1,

@@ -10,4 +10,4 @@ if [ "$was_active" = active ]; then
   sleep 3
   systemctl is-active --quiet keepalived || { echo 'Keepalived rejected its configuration: see journalctl -u keepalived' >&2; exit 1; }
 fi
-echo 'Keepalived has its configuration'
+echo 'Keepalived has loaded its configuration'

@@ -71,7 +71,7 @@ test('a running Keepalived of another installation stops the run before its file
   expect((await guard('observe', true)).code).toBe(1);
   expect(await guard('act', true)).toMatchObject({
     code: 1,
-    out: expect.stringContaining('configuration of somebody else'),
+    out: expect.stringContaining('configuration that this plan did not create'),
   });
 });
 

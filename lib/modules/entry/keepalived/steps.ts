@@ -38,7 +38,7 @@ mark_owner() { ${markOwner(context.owner, stampPath('hold-vip'))}; }
 ${scriptFile('lib/modules/entry/keepalived/hold-vip.act.sh', { vip: vip.address, device: interfaceOf(vip, first), cluster_ca: ca })}`,
     verify: `${served}
 ${waitFor}
-wait_for 30 '${vip.address} on this host or another of the cluster' served 15`,
+wait_for 30 '${vip.address} to be assigned to a cluster host' served 15`,
     deadlineSeconds: { act: 150 },
     estimateSeconds: 1,
   });
@@ -47,7 +47,7 @@ wait_for 30 '${vip.address} on this host or another of the cluster' served 15`,
 /** A host holds the applications' address, as this one sees it. @param needs steps after which one should */
 function verifyApplicationEntry({ first }: EntryContext, vip: Vip, needs: string[]): Step {
   const held = `${answers}
-entry_held() { answers ${vip.address} || { echo '${vip.address} does not answer'; return 1; }; }`;
+entry_held() { answers ${vip.address} || { echo '${vip.address} is unreachable'; return 1; }; }`;
   return step({
     action: 'verify-application-entry',
     reaches: ['entry-ready'],
@@ -58,10 +58,10 @@ entry_held() { answers ${vip.address} || { echo '${vip.address} does not answer'
 entry_held >/dev/null || exit 1`,
     act: `${held}
 ${waitFor}
-wait_for 60 'the address of applications' entry_held`,
+wait_for 60 'the application VIP' entry_held`,
     verify: `${held}
 entry_held || exit 1
-echo '${vip.address} is held by a gateway'`,
+echo '${vip.address} is assigned to a gateway'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 2,
   });
@@ -76,7 +76,7 @@ function keepalivedFree(host: Target): Step {
   [ -f /etc/keepalived/keepalived.conf ] || return 0
   # ours, and without an API's address: that would be of a cluster that another plan made
   grep -q 'script /etc/keepalived/check-gateway.sh' /etc/keepalived/keepalived.conf && ! grep -q 'vrrp_instance kubernetes ' /etc/keepalived/keepalived.conf && return 0
-  ! systemctl is-active --quiet keepalived || { echo 'Keepalived runs on this host with a configuration of somebody else, or of another plan: /etc/keepalived/keepalived.conf'; return 1; }
+  ! systemctl is-active --quiet keepalived || { echo 'Keepalived is already running on this host with a configuration that this plan did not create: /etc/keepalived/keepalived.conf'; return 1; }
 }`;
   return step({
     action: 'keepalived-free',
@@ -86,10 +86,10 @@ function keepalivedFree(host: Target): Step {
     observe: `${free}
 free >/dev/null || exit 1`,
     act: `${free}
-free >&2 || { echo 'Needed: no Keepalived, or one that Slipway made for applications alone. Use a load balancer as the entry, or let another host be the gateway' >&2; exit 1; }`,
+free >&2 || { echo 'A gateway must have no Keepalived, or only one that Slipway configured for the application VIP. Use a load balancer as the application entry, or choose another host as the gateway' >&2; exit 1; }`,
     verify: `${free}
 free >&2 || exit 1
-echo 'No other Keepalived runs here'`,
+echo 'No other Keepalived is running on this host'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });

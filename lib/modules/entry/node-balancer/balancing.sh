@@ -8,10 +8,10 @@ balancing() {
   local each
   systemctl is-active --quiet slipway-balancer@api || { echo 'slipway-balancer@api is not running'; return 1; }
   for each in $instances; do
-    systemctl is-enabled --quiet "slipway-balancer@$each" || { echo "slipway-balancer@$each does not start at boot"; return 1; }
+    systemctl is-enabled --quiet "slipway-balancer@$each" || { echo "slipway-balancer@$each is not enabled at boot"; return 1; }
   done
-  [ -z "$address" ] || [[ $(ip -4 -o address show dev lo) == *" $address/"* ]] || { echo "$address is not on lo"; return 1; }
+  [ -z "$address" ] || [[ $(ip -4 -o address show dev lo) == *" $address/"* ]] || { echo "$address is not assigned to interface lo"; return 1; }
   for each in $ports; do
-    (: < "/dev/tcp/$each") 2> /dev/null || { echo "nothing listens on ${each/\//:}"; return 1; }
+    (: < "/dev/tcp/$each") 2> /dev/null || { echo "nothing is listening on ${each/\//:}"; return 1; }
   done
 }

@@ -3,7 +3,7 @@
 : "${instances?api, and gateways on a node that is no gateway}"
 
 if command -v selinuxenabled > /dev/null && selinuxenabled && [[ $(getsebool haproxy_connect_any) == *off ]]; then
-  echo 'SELinux: haproxy_connect_any on'
+  echo 'Enabling the SELinux boolean haproxy_connect_any'
   install -D /dev/null /var/lib/slipway/stamps/haproxy-connect-any
   setsebool -P haproxy_connect_any 1
 fi

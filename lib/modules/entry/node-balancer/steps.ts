@@ -70,7 +70,7 @@ function balancer(plan: Plan, host: PlanHost, place: Pick<StepDraft, 'phase' | '
       verify: `${balancing}
 ${waitFor}
 wait_for 30 'the node balancer' balancing
-echo 'HAProxy listens on ${api.address}:${api.port}'`,
+echo 'HAProxy is listening on ${api.address}:${api.port}'`,
       deadlineSeconds: { act: 180 },
       estimateSeconds: 2,
     }),

@@ -10,6 +10,6 @@ on_first() {
   # The released manifest has no readiness probe. flanneld writes this file when its tunnel and rules are set up.
   [ -s /run/flannel/subnet.env ] || { echo "flannel on $node has no subnet yet"; return 1; }
 }
-wait_for 25 'the manifest of flannel' applied
+wait_for 25 'the flannel manifest' applied
 wait_for 150 "flannel on $node" on_first
 echo "flannel is ready on $node"

@@ -81,8 +81,8 @@ const steps: NetworkSteps = (context) => {
   const files = [file(hostPath, '0644', manifestFor(context))];
   const applied = `applied() {
   local found
-  found=$(kubectl -n kube-flannel get daemonset kube-flannel-ds -o 'jsonpath={.metadata.annotations.slipway\\.io/manifest-sha256}' 2>/dev/null) || { echo 'flannel is not there'; return 1; }
-  [ "$found" = @{sha256:${hostPath}} ] || { echo 'flannel is of another manifest'; return 1; }
+  found=$(kubectl -n kube-flannel get daemonset kube-flannel-ds -o 'jsonpath={.metadata.annotations.slipway\\.io/manifest-sha256}' 2>/dev/null) || { echo 'DaemonSet kube-flannel-ds not found'; return 1; }
+  [ "$found" = @{sha256:${hostPath}} ] || { echo 'flannel was installed from a different manifest'; return 1; }
 }`;
   const flannel = step({
     action: 'flannel',

@@ -15,7 +15,7 @@ ceph_runs() {
   for each in mon=3 mgr=2; do
     app=${each%=*} count=${each#*=}
     found=$(grep -c "^rook-ceph-$app True " <<< "$pods") || true
-    [ "$found" -ge "$count" ] || { echo "$found of $count pods of rook-ceph-$app run $(trouble)"; return 1; }
+    [ "$found" -ge "$count" ] || { echo "$found of $count rook-ceph-$app pods are ready $(trouble)"; return 1; }
   done
   for each in $wanted; do
     host=${each%=*} count=${each#*=}
@@ -23,18 +23,18 @@ ceph_runs() {
     [ "$found" -ge "$count" ] || {
       # Rook goes on without a disk that it refuses, and says why only there
       seen=$(rook logs "job/rook-ceph-osd-prepare-$host" -c provision --pod-running-timeout=1s 2> /dev/null | grep -E ' [EC] \| |cephosd: skipping device "[^"]*"(:| because)' | tail -n 1) || true
-      echo "$found of $count disks of $host are in use ${seen:-$(trouble)}"
+      echo "$found of $count OSDs on $host are ready ${seen:-$(trouble)}"
       return 1
     }
   done
   found=$(grep -c '^rook-ceph-mds True ' <<< "$pods") || true
-  [ "$found" -ge 2 ] || { echo "$found of 2 pods of rook-ceph-mds run $(trouble)"; return 1; }
+  [ "$found" -ge 2 ] || { echo "$found of 2 rook-ceph-mds pods are ready $(trouble)"; return 1; }
   seen=$(rook get cephclusters,cephfilesystems,cephfilesystemsubvolumegroups -o 'jsonpath={range .items[*]}{.kind}|{.metadata.generation}|{.status.observedGeneration}|{.status.phase}|{.status.message}{"\n"}{end}') || return 1
   # Ready may still be said of what it was before the last change
-  awk -F '|' 'NF > 4 && $4 != "Ready" { print $1 " is " $4 ": " $5; exit 1 } NF > 4 && $2 != $3 { print $1 " is being changed"; exit 1 }' <<< "$seen" || return 1
+  awk -F '|' 'NF > 4 && $4 != "Ready" { print $1 " is " $4 ": " $5; exit 1 } NF > 4 && $2 != $3 { print $1 " is being updated"; exit 1 }' <<< "$seen" || return 1
   seen=$(rook get daemonset rook-ceph.cephfs.csi.ceph.com-nodeplugin --ignore-not-found -o 'jsonpath={.status.numberReady} {.status.desiredNumberScheduled}') || return 1
   read -r ready of <<< "$seen"
-  [ "${of:-0}" != 0 ] && [ "$ready" = "$of" ] || { echo "the driver runs on ${ready:-0} of ${of:-0} nodes $(trouble)"; return 1; }
+  [ "${of:-0}" != 0 ] && [ "$ready" = "$of" ] || { echo "the CephFS CSI driver is ready on ${ready:-0} of ${of:-0} nodes $(trouble)"; return 1; }
   seen=$(ceph health detail) || return 1
   ! grep -E "\] ($stopping):" <<< "$seen"
 }

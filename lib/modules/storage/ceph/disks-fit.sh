@@ -7,15 +7,15 @@ disks_fit() {
   local path all name content numbers
   # from before the host joined: on one that replaces another, this cluster's monitor is there at once
   if ! has_own_ceph && [ -n "$(find /var/lib/rook -mindepth 1 ! -newer /etc/kubernetes/pki/ca.crt -print -quit 2> /dev/null)" ]; then
-    echo 'Found files of another Ceph in /var/lib/rook, with which no monitor starts. If they are not needed, delete the folder'
+    echo '/var/lib/rook contains files from another Ceph cluster, which prevent the monitor from starting. If they are not needed, delete the directory'
     return 1
   fi
   all=$(list_disks)
   for path in $chosen; do
     read -r name _ content _ <<< "$(awk -v path="$path" 'index("," $4 ",", "," path ",")' <<< "$all")"
-    [ -n "$name" ] || { echo "Found no disk $path. Check the hosts again, and choose its disks anew"; return 1; }
-    [ "$content" != used ] || { echo "$path is not empty any more: see lsblk -f /dev/$name. Nothing was written to it"; return 1; }
+    [ -n "$name" ] || { echo "Disk $path not found. Run preflight again, then reselect the disks for this host"; return 1; }
+    [ "$content" != used ] || { echo "$path is no longer empty: see lsblk -f /dev/$name. Nothing was written to it"; return 1; }
     read -r numbers < "/sys/block/$name/dev"
-    [ -e "/run/udev/data/b$numbers" ] || { echo "udev does not know $path, and Ceph asks it: see systemctl status systemd-udevd"; return 1; }
+    [ -e "/run/udev/data/b$numbers" ] || { echo "udev has no record of $path, which Ceph requires: see systemctl status systemd-udevd"; return 1; }
   done
 }

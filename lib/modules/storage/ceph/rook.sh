@@ -18,7 +18,7 @@ rook_runs() {
   for name in rook-ceph-operator ceph-csi-controller-manager; do
     ready=$(kubectl -n rook-ceph get deployment "$name" --ignore-not-found -o 'jsonpath={.status.readyReplicas}') || return 1
     [ "${ready:-0}" != 0 ] || {
-      echo "$name does not run $(last_warning rook-ceph)"
+      echo "$name is not ready $(last_warning rook-ceph)"
       return 1
     }
   done

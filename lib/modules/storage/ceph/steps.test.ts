@@ -40,11 +40,11 @@ test('a disk that is gone, or no longer empty, stops the step', () => {
     bash('disks-fit', { chosen: '/dev/sdb' }, `find() { :; }; list_disks() { echo '${listed}'; }; disks_fit`);
   expect(looked('sdb1 1 empty /dev/sdb1')).toEqual({
     status: 1,
-    out: expect.stringMatching(/^Found no disk \/dev\/sdb\./),
+    out: expect.stringMatching(/^Disk \/dev\/sdb not found\./),
   });
   expect(looked('sdb 1 used /dev/x,/dev/sdb')).toEqual({
     status: 1,
-    out: expect.stringContaining('is not empty any more'),
+    out: expect.stringContaining('is no longer empty'),
   });
 });
 

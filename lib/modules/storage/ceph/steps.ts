@@ -49,9 +49,9 @@ if ! has_own_ceph; then
   install -D -m 0644 ${pki}/ca.crt "$ceph_stamp"
 fi`,
     verify: `${state}
-has_own_ceph || { echo "$ceph_stamp is not of this cluster" >&2; exit 1; }
+has_own_ceph || { echo "$ceph_stamp is missing or belongs to another cluster" >&2; exit 1; }
 disks_fit >&2
-echo "Ceph may have $chosen"`,
+echo "Disks available for Ceph: $chosen"`,
     estimateSeconds: 1,
   });
 }
@@ -70,7 +70,7 @@ function rook(target: ServiceTarget, storage: Ceph): Step {
   const functions = `${script('rook', { loop: String(loop) })}
 ${markOf}
 as_wanted() {
-  ${marked(operator, sum, 'Rook is not there, or of other manifests')}
+  ${marked(operator, sum, 'Rook is not installed, or its manifests are outdated')}
   rook_runs
 }`;
   return clusterStep(target, {
@@ -91,7 +91,7 @@ kubectl -n ${cephNamespace} annotate --overwrite ${operator} ${mark}=${sum} >/de
     verify: `${functions}
 ${waitFor}
 wait_for 600 Rook as_wanted
-echo 'Rook runs'`,
+echo 'Rook is running'`,
     deadlineSeconds: { act: 300, verify: 630 },
     estimateSeconds: 30,
   });
@@ -115,7 +115,7 @@ const steps: Steps<'storage', 'ceph'> = (target, storage) => {
 ${made.state}
 as_wanted() {
   class_is || return 1
-  ${marked(object, sum, 'Ceph is not there, or of another plan')}
+  ${marked(object, sum, 'Ceph is not installed, or does not match the plan')}
   ceph_runs
 }`;
   const ceph = clusterStep(target, {
@@ -138,7 +138,7 @@ ${waitFor}
 # it takes minutes, and each look takes processor time from it
 slowly() { as_wanted || { sleep 4; return 1; }; }
 wait_for 1500 Ceph slowly
-echo "Ceph runs on its disks: $(ceph health)"`,
+echo "Ceph is running: $(ceph health)"`,
     deadlineSeconds: { observe: 90, act: 300, verify: 1560 },
     estimateSeconds: 240,
   });

@@ -9,11 +9,11 @@ runs() {
   local sum ready
   class_is || return 1
   sum=$(mark_of -n slipway-storage get deployment "$deployment") || return 1
-  [ "$sum" = "$manifest_sum" ] || { echo 'the provisioner is not there, or of another manifest'; return 1; }
+  [ "$sum" = "$manifest_sum" ] || { echo 'the NFS provisioner is not installed, or its manifest is outdated'; return 1; }
   ready=$(kubectl -n slipway-storage get deployment "$deployment" -o 'jsonpath={.status.updatedReplicas} {.status.availableReplicas}') || return 1
   [ "$ready" = "$wanted_replicas $wanted_replicas" ] || {
     ready=${ready#* }
-    echo "the provisioner runs ${ready:-0} of $wanted_replicas times $(last_warning slipway-storage)"
+    echo "${ready:-0} of $wanted_replicas NFS provisioner replicas are available $(last_warning slipway-storage)"
     return 1
   }
 }

@@ -54,7 +54,7 @@ kubectl delete persistentvolumes -l 'slipway.io/nfs-root,slipway.io/nfs-root!=${
     verify: `${state}
 ${waitFor}
 wait_for 240 'the NFS provisioner' runs
-echo 'StorageClass '${name}' makes volumes on '${quote(`${storage.server}:${storage.path}`)}`,
+echo 'StorageClass '${name}' provisions volumes on '${quote(`${storage.server}:${storage.path}`)}`,
     deadlineSeconds: { act: 120, verify: 270 },
     estimateSeconds: 15,
   });

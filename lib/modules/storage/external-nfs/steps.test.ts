@@ -133,7 +133,7 @@ describe.skipIf(!hasKubectl)('scripts that ask the API', () => {
     expect((await ask(observe)).code).toBe(0);
     expect(await ask(verify)).toMatchObject({
       code: 0,
-      out: 'StorageClass nfs-client makes volumes on nas.corp.example:/export\n',
+      out: 'StorageClass nfs-client provisions volumes on nas.corp.example:/export\n',
     });
   });
 
@@ -153,7 +153,7 @@ describe.skipIf(!hasKubectl)('scripts that ask the API', () => {
     classOf('cluster.local/nfs');
     const { code, out } = await ask(act);
     expect(code).toBe(1);
-    expect(out).toContain('StorageClass nfs-client is of another provisioner: cluster.local/nfs; needed: ');
+    expect(out).toContain('StorageClass nfs-client uses a different provisioner: cluster.local/nfs (expected ');
   });
 
   test('pods of the proof go to nodes that take pods, one of which writes', async () => {

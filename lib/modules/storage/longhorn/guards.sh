@@ -7,7 +7,7 @@ keeps_release() {
   local image
   image=$(kubectl -n longhorn-system get daemonset longhorn-manager --ignore-not-found -o 'jsonpath={.spec.template.spec.containers[0].image}') || return 1
   [ -z "$image" ] || [ "${image##*:}" = "v$release" ] || {
-    echo "The cluster runs Longhorn ${image##*:}, and the plan has v$release. An install never upgrades or downgrades Longhorn: set storage.release to the running release, or use the storage \"Existing StorageClass\""
+    echo "The cluster runs Longhorn ${image##*:}, but the plan specifies v$release. An install never upgrades or downgrades Longhorn: set storage.release to the running release, or choose the storage option \"Existing StorageClass\""
     return 1
   }
 }

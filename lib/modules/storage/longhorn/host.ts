@@ -28,13 +28,13 @@ blacklist {
     ),
   ];
   const state = `ready() {
-  ! findmnt --fstab ${dataFolder} >/dev/null || mountpoint -q ${dataFolder} || { echo '/etc/fstab has a disk for ${dataFolder}, which is not mounted: mount it, or take its line out'; return 1; }
+  ! findmnt --fstab ${dataFolder} >/dev/null || mountpoint -q ${dataFolder} || { echo '${dataFolder} is listed in /etc/fstab but is not mounted. Mount it, or remove the entry'; return 1; }
   [ -d /sys/class/iscsi_transport/tcp ] || { echo 'The kernel module iscsi_tcp is not loaded'; return 1; }
-  systemctl is-active --quiet iscsid.service || { echo 'iscsid does not run: see journalctl -u iscsid'; return 1; }
+  systemctl is-active --quiet iscsid.service || { echo 'iscsid is not running: see journalctl -u iscsid'; return 1; }
   systemctl is-active --quiet multipathd.service || return 0
   local settings
-  settings=$(multipathd show config) || { echo 'multipathd does not say what it leaves alone'; return 1; }
-  [[ $settings == *'${disks.product}'* ]] || { echo 'multipathd does not read /etc/multipath/conf.d: put the device section of slipway-longhorn.conf into the blacklist of /etc/multipath.conf'; return 1; }
+  settings=$(multipathd show config) || { echo 'Could not read the multipathd blacklist: multipathd show config failed'; return 1; }
+  [[ $settings == *'${disks.product}'* ]] || { echo 'multipathd does not read /etc/multipath/conf.d. Copy the device section from slipway-longhorn.conf into the blacklist in /etc/multipath.conf'; return 1; }
 }`;
   const prepared = step({
     action: 'longhorn-host',
@@ -45,12 +45,12 @@ blacklist {
     observe: `${filesInPlace(files)}
 ${state}
 ready >/dev/null || exit 1`,
-    act: `modprobe iscsi_tcp || { echo 'The kernel has no module iscsi_tcp, which Longhorn needs' >&2; exit 1; }
+    act: `modprobe iscsi_tcp || { echo 'Could not load the kernel module iscsi_tcp, which Longhorn requires' >&2; exit 1; }
 systemctl enable --now iscsid.service
 if systemctl is-active --quiet multipathd.service; then systemctl reload multipathd.service; fi`,
     verify: `${state}
 ready >&2
-echo 'Volumes can be attached and mounted here'`,
+echo 'This host can attach and mount Longhorn volumes'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 2,
   });

@@ -17,14 +17,14 @@ longhorn_runs() {
     seen=$(kubectl -n longhorn-system get daemonset "$name" --ignore-not-found -o 'jsonpath={.status.numberReady} {.status.updatedNumberScheduled} {.status.desiredNumberScheduled}') || return 1
     read -r ready updated of <<< "$seen"
     [ "${of:-0}" != 0 ] && [ "$ready $updated" = "$of $of" ] || {
-      echo "$name runs on ${ready:-0} of ${of:-0} nodes $(last_warning longhorn-system)"
+      echo "$name is ready on ${ready:-0} of ${of:-0} nodes $(last_warning longhorn-system)"
       return 1
     }
   done
   seen=$(disks) || return 1
   ! grep -v '^[^ ]* [^ ]* True ' <<< "$seen" | grep . || return 1
   seen=$(kubectl -n longhorn-system get nodes.longhorn.io -o 'jsonpath={range .items[*].status.diskStatus.*.conditions[?(@.type=="Schedulable")]}{.status} {.message}{"\n"}{end}') || return 1
-  grep -q '^True' <<< "$seen" || { echo "no disk takes volumes: ${seen:-no disk is known yet}"; return 1; }
+  grep -q '^True' <<< "$seen" || { echo "no Longhorn disk is schedulable: ${seen:-no disks are registered yet}"; return 1; }
 }
 has_trim() {
   [ -n "$(kubectl -n longhorn-system get recurringjobs.longhorn.io slipway-trim --ignore-not-found -o name)" ] || { echo 'the trim job is missing'; return 1; }

@@ -21,7 +21,7 @@ take_new_disk() { # NODE DISK
   lost=$(awk -v disk="$uuid" '$3 == disk { print $1, $2 }' <<< "$seen")
   while read -r copy volume; do
     [ -z "$copy" ] || awk -v volume="$volume" -v disk="$uuid" '$2 == volume && $3 != disk && $4 != "healthy=" && $5 == "failed=" { whole = 1 } END { exit !whole }' <<< "$seen" || {
-      echo "$1 has another disk than before, and no other host has a whole copy of volume $volume. Bring back the disk, or delete the volume's claim"
+      echo "The disk on $1 has changed, and no other host has a healthy replica of volume $volume. Reattach the original disk, or delete the volume's PersistentVolumeClaim"
       return 1
     }
   done <<< "$lost"

@@ -18,7 +18,7 @@ set_eviction() { # REQUESTED ALLOW-SCHEDULING
 storage_left_host() {
   local seen
   seen=$(node_spec evictionRequested) || return 1
-  [ "$seen" != true ] || { echo "Longhorn still evicts $node"; return 1; }
+  [ "$seen" != true ] || { echo "Longhorn is still evicting replicas from $node"; return 1; }
   seen=$(lacking_replicas "$node") || return 1
   awk -v node="$node" '$4 == "room" { print "volume " $1 " still needs its replica on " node; stays = 1 }
     $4 == "no-room" && $2 == 0 { print node " has the only healthy replica of volume " $1 ", and no other host has room for it. Add a host, free disk space or delete its claim, then retry"; stays = 1 }
@@ -27,17 +27,17 @@ storage_left_host() {
 # The request is always withdrawn, so that a host whose removal is abandoned gets replicas again.
 leave_host() ( # SECONDS; needs wait_for
   allowed=$(node_spec allowScheduling) || exit 1
-  trap 'wait_for 60 "the end of the eviction" set_eviction false "${allowed:-false}"' EXIT
+  trap 'wait_for 60 "Longhorn to withdraw the eviction request" set_eviction false "${allowed:-false}"' EXIT
   if ! rebuilt "$node" > /dev/null; then
-    wait_for 60 'the start of the eviction' set_eviction true false || exit 1
-    wait_for "$1" 'replicas on the other hosts' rebuilt "$node"
+    wait_for 60 'Longhorn to accept the eviction request' set_eviction true false || exit 1
+    wait_for "$1" 'replicas to be rebuilt on the other hosts' rebuilt "$node"
   fi
 )
 
 storage_forgot_host() {
   local seen
   seen=$(longhorn get nodes.longhorn.io "$node" --ignore-not-found -o name) || return 1
-  [ -z "$seen" ] || { echo "Longhorn still has the node $node"; return 1; }
+  [ -z "$seen" ] || { echo "Node $node is still registered in Longhorn"; return 1; }
 }
 # Longhorn's webhook refuses to delete a node that allows scheduling or has replicas.
 forget_host() {
@@ -47,7 +47,7 @@ forget_host() {
   seen=$(longhorn get replicas.longhorn.io -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.volumeName} node={.spec.nodeID} healthy={.spec.healthyAt} failed={.spec.failedAt}{"\n"}{end}') || return 1
   while read -r replica volume healthy; do
     [ "$healthy" = healthy= ] || awk -v volume="$volume" -v node="node=$node" '$2 == volume && $3 != node && $4 != "healthy=" && $5 == "failed=" { whole = 1 } END { exit !whole }' <<< "$seen" || {
-      echo "$node has the only healthy replica of volume $volume. Its data is still in /var/lib/longhorn there: copy it, delete the volume's claim, then retry"
+      echo "$node has the only healthy replica of volume $volume. The data is still in /var/lib/longhorn on that host: copy it, delete the volume's claim, then retry"
       return 1
     }
     longhorn delete replicas.longhorn.io "$replica" --wait=false < /dev/null > /dev/null || return 1

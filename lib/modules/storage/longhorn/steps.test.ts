@@ -183,14 +183,14 @@ describe.skipIf(!hasKubectl)('whether Longhorn runs', () => {
 
   test('else it says what is missing', async () => {
     daemons(2, null);
-    expect((await ask()).out).toContain('longhorn-manager runs on 2 of 3 nodes');
+    expect((await ask()).out).toContain('longhorn-manager is ready on 2 of 3 nodes');
     daemons(3, null);
-    expect((await ask()).out).toContain('longhorn-csi-plugin runs on 0 of 0 nodes');
+    expect((await ask()).out).toContain('longhorn-csi-plugin is ready on 0 of 0 nodes');
     daemons(3, 3);
     disks('too full', 'too full');
     expect(await ask()).toMatchObject({
       code: 1,
-      out: expect.stringContaining('no disk takes volumes: False too full'),
+      out: expect.stringContaining('no Longhorn disk is schedulable: False too full'),
     });
   });
 
@@ -260,7 +260,7 @@ take_new_disks`,
       list('Replica', [copy('a', 'before'), copy('b', 'now')]);
       const { code, out } = await take();
       expect(code).toBe(1);
-      expect(out).toMatch(/^b has another disk than before, and no other host has a whole copy of volume data\..*\n$/);
+      expect(out).toMatch(/^The disk on b has changed, and no other host has a healthy replica of volume data\..*\n$/);
     });
   });
 
@@ -277,6 +277,6 @@ take_new_disks`,
     const { act = '' } = step ? render(step, { secrets: {}, outputs: {} }) : {};
     const { code, out } = await runWithKubectl(api, act.replace(/^export PATH.*\n/, ''));
     expect(code).toBe(1);
-    expect(out).toContain('StorageClass longhorn is of another provisioner: rancher.io/local-path; needed: ');
+    expect(out).toContain('StorageClass longhorn uses a different provisioner: rancher.io/local-path (expected ');
   });
 });

@@ -47,7 +47,7 @@ function longhorn(target: ServiceTarget, storage: Chosen<'storage', 'longhorn'>,
 ${made.state}
 as_wanted() {
   class_is || return 1
-  [ "$(mark_of -n ${longhornNamespace} get daemonset longhorn-manager)" = ${sum} ] || { echo 'Longhorn is not there, or of another manifest'; return 1; }
+  [ "$(mark_of -n ${longhornNamespace} get daemonset longhorn-manager)" = ${sum} ] || { echo 'Longhorn is not installed, or its manifest is outdated'; return 1; }
   longhorn_runs${productionSettings ? ' && has_trim' : ''}
 }`;
   return clusterStep(target, {
@@ -80,7 +80,7 @@ wait_for 600 Longhorn settled${trimming(productionSettings, trim)}`,
     verify: `${state}
 ${waitFor}
 wait_for 120 Longhorn as_wanted
-echo 'Longhorn runs on each node that takes pods'`,
+echo 'Longhorn is running on every schedulable node'`,
     deadlineSeconds: { act: 900, verify: 150 },
     estimateSeconds: 120,
   });

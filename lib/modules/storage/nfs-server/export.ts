@@ -14,7 +14,7 @@ export function nfsExport(host: string, path: string, clients: string[], needs: 
   const files = [file('/etc/exports.d/slipway.exports', '0644', exportLine(path, clients))];
   const role = '/var/lib/slipway/nfs/role';
   const exported = `exported() {
-  systemctl is-active --quiet nfs-server.service || { echo 'The NFS server does not run: see journalctl -u nfs-server'; return 1; }
+  systemctl is-active --quiet nfs-server.service || { echo 'The NFS server is not running: see journalctl -u nfs-server'; return 1; }
   exportfs -s | awk -v path=${quote(path)} '$1 == path { found = 1 } END { exit !found }' || { echo ${quote(path)}' is not exported'; return 1; }
 }`;
   return step({
@@ -27,7 +27,7 @@ export function nfsExport(host: string, path: string, clients: string[], needs: 
     observe: `${filesInPlace(files)}
 ${exported}
 [ ! -f ${role} ] && exported >/dev/null 2>&1 || exit 1`,
-    act: `modprobe nfsd || { echo 'The kernel has no NFS server (module nfsd)' >&2; exit 1; }
+    act: `modprobe nfsd || { echo 'Could not load the kernel module nfsd, which the NFS server requires' >&2; exit 1; }
 mkdir -p ${quote(path)}
 if [ -f ${role} ]; then
   systemctl disable --now --quiet slipway-nfs-copy.service slipway-nfs-receive.service
@@ -37,7 +37,7 @@ systemctl enable --now nfs-server.service
 exportfs -ra`,
     verify: `${exported}
 exported >&2
-echo 'The hosts of the plan may mount '${quote(path)}`,
+echo 'All hosts in the plan are allowed to mount '${quote(path)}`,
     estimateSeconds: 3,
   });
 }

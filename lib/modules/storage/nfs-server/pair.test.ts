@@ -64,7 +64,7 @@ describe('an install', () => {
 
   test('makes no secondary of a folder with other files', () => {
     put('srv/rainbond/photos', '');
-    expect(secondary(0)).toEqual({ exitCode: 1, said: expect.stringContaining('needed an empty folder') });
+    expect(secondary(0)).toEqual({ exitCode: 1, said: expect.stringContaining('is not empty') });
     expect(read('did')).toBe('');
   });
 
@@ -78,7 +78,7 @@ describe('an install', () => {
 
   test('of a plan that is behind the hosts changes neither', () => {
     wasPrimary();
-    expect(secondary(100)).toEqual({ exitCode: 1, said: expect.stringContaining('its volumes are the newer ones') });
+    expect(secondary(100)).toEqual({ exitCode: 1, said: expect.stringContaining('it has the newer data') });
     put(role, 'secondary');
     expect(run(actOf('nfs-role')).exitCode).toBe(1);
     expect(read('did')).toBe('');
@@ -103,7 +103,7 @@ describe('a switch', () => {
 
   test('lets no host serve half a copy, and the one that serves takes none any more', () => {
     put(role, 'secondary');
-    expect(run(actOf('switch-nfs-lead'))).toEqual({ exitCode: 1, said: expect.stringContaining('no whole copy') });
+    expect(run(actOf('switch-nfs-lead'))).toEqual({ exitCode: 1, said: expect.stringContaining('no complete copy') });
     put('srv/rainbond/.slipway-copied', '');
     expect(run(actOf('switch-nfs-lead')).exitCode).toBe(0);
     expect(read('did')).toMatch(/^disable --now --quiet slipway-nfs-receive.service\n/);

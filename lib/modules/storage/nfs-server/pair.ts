@@ -99,7 +99,7 @@ export function pairSteps(pair: Pair, needs: string[]): Step[] {
   const { path } = storage;
   const roles = roleFunctions(path);
   const mayLead = `${roles}
-may_lead() { [ "$(role)" != secondary ] || { echo 'This host is the secondary, and the plan says primary. Give the roles as they are, or run Switch NFS' >&2; return 1; }; }`;
+may_lead() { [ "$(role)" != secondary ] || { echo 'This host is the NFS secondary, but the plan makes it the primary. Correct the roles in the plan, or run Switch NFS' >&2; return 1; }; }`;
   const look = step({
     ...{ action: 'nfs-role', host: primary.name, phase: 'storage', needs },
     observe: `${mayLead}\nmay_lead 2> /dev/null || exit 1`,
@@ -114,7 +114,7 @@ may_lead() { [ "$(role)" != secondary ] || { echo 'This host is the secondary, a
     observe: `${startedWith(ofSecondary).check}\n${roles}\nfollows > /dev/null || exit 1`,
     act: `${script('secondary.act', { path, since: '@{output:nfs-since}', primary: primary.name })}
 ${startedWith(ofSecondary).write}`,
-    verify: `${roles}\nfollows >&2\necho 'This host takes the copies of ${primary.name}'`,
+    verify: `${roles}\nfollows >&2\necho 'This host is the NFS secondary and receives data from ${primary.name}'`,
     deadlineSeconds: { act: 1800 },
     estimateSeconds: 3,
   });
@@ -127,7 +127,7 @@ ${startedWith(ofPrimary).write}`,
     verify: `${well}
 ${waitFor}
 ended() { [ -f $state/problem ] || in_step; }
-wait_for 3500 'a whole copy on ${secondary.name}' ended
+wait_for 3500 'a complete sync to ${secondary.name}' ended
 well >&2
 echo 'This host serves the volumes, and ${secondary.name} has a copy'`,
     deadlineSeconds: { verify: 3600 },

@@ -7,9 +7,9 @@
 
 mkdir -p "$path" $state
 if [ ! -s "$mark" ]; then
-  wait_for 60 "$secondary to take copies" their_mark
+  wait_for 60 "$secondary to accept rsync connections" their_mark
   if [ -s $state/theirs ]; then
-    echo "$secondary has the volumes of the pair, and $path here doesn't. Mount their disk and retry; if it is lost, run Switch NFS to $secondary" >&2
+    echo "$secondary has the NFS volumes, but $path on this host does not. Mount the data disk and retry. If the disk is lost, run Switch NFS to $secondary" >&2
     exit 1
   fi
   note "$mark" "$(cat /proc/sys/kernel/random/uuid)"

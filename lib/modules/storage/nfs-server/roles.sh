@@ -10,10 +10,10 @@ note() { # FILE TEXT, also for after a power cut
   mv "$1.new" "$1"
   sync "${1%/*}"
 }
-runs() { systemctl is-active --quiet "$1" || { echo "$1 does not run: see journalctl -u $1"; return 1; }; }
+runs() { systemctl is-active --quiet "$1" || { echo "$1 is not running: see journalctl -u $1"; return 1; }; }
 exported() { exportfs -s | awk -v path="$path" '$1 == path { found = 1 } END { exit !found }'; }
 serve() {
-  modprobe nfsd || { echo 'The kernel has no NFS server (module nfsd)' >&2; return 1; }
+  modprobe nfsd || { echo 'Could not load the kernel module nfsd, which the NFS server requires' >&2; return 1; }
   install -D -m 0644 /etc/slipway/nfs/exports $exports
   systemctl enable --now --quiet nfs-server.service
   exportfs -ra
@@ -32,7 +32,7 @@ lead() {
   systemctl restart slipway-nfs-copy.service
 }
 leads() {
-  [ "$(role)" = primary ] || { echo 'this host is not the primary'; return 1; }
+  [ "$(role)" = primary ] || { echo 'this host is not the NFS primary'; return 1; }
   runs nfs-server.service && runs slipway-nfs-copy.service || return 1
   cmp -s /etc/slipway/nfs/exports $exports && exported || { echo "$path is not exported"; return 1; }
 }
@@ -46,7 +46,7 @@ follow() {
   systemctl restart slipway-nfs-receive.service
 }
 follows() {
-  [ "$(role)" = secondary ] || { echo 'this host is not the secondary'; return 1; }
+  [ "$(role)" = secondary ] || { echo 'this host is not the NFS secondary'; return 1; }
   ! exported || { echo "$path is still exported"; return 1; }
   runs slipway-nfs-receive.service
 }

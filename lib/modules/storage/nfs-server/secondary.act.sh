@@ -6,19 +6,19 @@
 
 mkdir -p "$path" $state
 if [ ! -f "$path/.slipway-pair" ] && [ -n "$(find "$path" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit)" ]; then
-  echo "$path has files, needed an empty folder: the copy of $primary would delete them. Move them away, then retry" >&2
+  echo "$path is not empty, and the sync from $primary would delete its files. Move them elsewhere, then retry" >&2
   exit 1
 fi
 if [ "$(role)" = primary ]; then
   if [ "$(cat $state/since)" -gt "$since" ]; then
-    echo "This host became the primary after $primary, so its volumes are the newer ones. Run Switch NFS to this host; it corrects the plan" >&2
+    echo "This host became the primary after $primary, so it has the newer data. Run Switch NFS to this host, which also corrects the plan" >&2
     exit 1
   fi
   # Links, which take no space: a copy replaces files, and never writes into them.
   aside=$path/.slipway-set-aside/$(date -u +%Y%m%dT%H%M%SZ)
   mkdir -p "$aside"
   find "$path" -mindepth 1 -maxdepth 1 ! -name '.slipway-*' ! -name lost+found -exec cp -al -t "$aside" {} +
-  echo "What this host had as the primary is kept in $aside"
+  echo "The data from this former primary is preserved in $aside"
 fi
 systemctl daemon-reload
 follow

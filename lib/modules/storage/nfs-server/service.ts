@@ -41,13 +41,13 @@ endpoints: [{addresses: [${server}], conditions: {ready: true}}]
   const look = `leads_there() {
   local found
   found=$(kubectl -n ${namespace} get service/nfs endpointslice/nfs -o 'jsonpath={.items[0].spec.clusterIP} {.items[1].endpoints[*].addresses[*]}') || return 1
-  [ "$found" = '${address} ${server}' ] || { echo "Found $found, needed ${address} ${server}"; return 1; }
+  [ "$found" = '${address} ${server}' ] || { echo "Service nfs has the cluster IP and endpoint $found, expected ${address} ${server}"; return 1; }
 }`;
   return clusterStep(target, {
     ...{ action: 'nfs-service', phase: 'storage', needs, files: [manifests] },
     observe: `${look}\nleads_there > /dev/null 2>&1 || exit 1`,
     act: `kubectl apply --server-side --force-conflicts -f ${manifests.path}`,
-    verify: `${look}\nleads_there >&2\necho '${address} leads to ${to.name}'`,
+    verify: `${look}\nleads_there >&2\necho 'Service address ${address} routes to ${to.name}'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });

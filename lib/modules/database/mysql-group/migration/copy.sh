@@ -8,18 +8,18 @@
 . lib/runbook/wait-for.sh
 
 state=$(migration_state)
-[ "$state" = built-in ] || { echo 'Rainbond does not use the built-in MySQL: nothing is copied'; exit 0; }
-wait_for 60 'a member that writes' primary
+[ "$state" = built-in ] || { echo 'Rainbond does not use the built-in MySQL, so there is nothing to copy'; exit 0; }
+wait_for 60 'a writable MySQL primary' primary
 member=$(primary)
 begun=$(progress)
 tables=$(sql "$member" <<< "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')")
 if [ -z "$begun" ] && [ "$tables" != 0 ]; then
-  echo "Rainbond uses rbd-db, but the group already has $tables tables, which the copy could overwrite. Back up MySQL, drop them, and retry" >&2
+  echo "Rainbond uses rbd-db, but the MySQL group already has $tables tables, which the migration could overwrite. Back up MySQL, drop those tables, and retry" >&2
   exit 1
 fi
 console=$(kubectl -n rbd-system get deployment rbd-app-ui --ignore-not-found -o 'jsonpath={.spec.template}')
 if [[ -n $console && $console != *rbd-db-rw* ]]; then
-  echo "Rainbond's console does not store its data in rbd-db, so they would be left behind. Move them into the database console of rbd-db, and retry" >&2
+  echo "The Rainbond console does not store its data in rbd-db, so that data would not be migrated. Move it into the 'console' database in rbd-db, and retry" >&2
   exit 1
 fi
 kubectl -n rbd-system wait --for=condition=Ready pod/rbd-db-0 --timeout=120s
@@ -42,7 +42,7 @@ beside_primary reach
 kubectl annotate --overwrite namespace slipway-database slipway.io/migrating=copying
 if ! { stop_writers && beside_primary copy; }; then
   for workload in $(rainbond_workloads writers; rainbond_workloads operator); do resume rbd-system "$workload"; done
-  echo 'The data were not moved. Rainbond starts again on the built-in MySQL, which is unchanged' >&2
+  echo 'The data was not migrated. Rainbond is restarting on the built-in MySQL, which is unchanged' >&2
   exit 1
 fi
 kubectl annotate --overwrite namespace slipway-database slipway.io/migrating=copied

@@ -36,7 +36,7 @@ export function migrationSteps(target: Pick<ServiceTarget, 'runner'>, needs: str
     observe: `${state}\n[ "$state" = none ] || exit 1`,
     act: script('switch', { patch }),
     verify: `${state}
-[ "$state" = none ] || { echo 'Rainbond has not switched to the group' >&2; exit 1; }
+[ "$state" = none ] || { echo 'Rainbond has not switched to the MySQL group' >&2; exit 1; }
 echo 'Rainbond does not use the built-in MySQL'`,
     deadlineSeconds: { act: 1800 },
     estimateSeconds: 1,

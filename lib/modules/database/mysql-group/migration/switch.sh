@@ -11,7 +11,7 @@ state=$(migration_state)
 operator=$(rainbond_workloads operator)
 writers=$(rainbond_workloads writers)
 if [ "$state" = built-in ]; then
-  outdated() { echo 'The copy may be outdated, so Rainbond stays on rbd-db. Install the plan again: that copies the data anew' >&2; exit 1; }
+  outdated() { echo 'The copy may be outdated, so Rainbond stays on rbd-db. Run the install again to repeat the copy' >&2; exit 1; }
   [ "$(progress)" = copied ] || outdated
   for workload in $operator $writers; do halted rbd-system "$workload" || outdated; done
   # The chart may drop the component rbd-db, and Kubernetes then deletes what it owns.
@@ -33,8 +33,8 @@ old=$(kubectl -n rbd-system get statefulset rbd-db --ignore-not-found -o name)
 [ -z "$old" ] || kubectl -n rbd-system scale "$old" --replicas=0
 for workload in $operator; do resume rbd-system "$workload"; done
 for workload in $writers; do
-  wait_for 600 "Rainbond's operator" uses_group "$workload"
+  wait_for 600 'the Rainbond operator' uses_group "$workload"
   resume rbd-system "$workload"
 done
 kubectl annotate namespace slipway-database slipway.io/migrating-
-echo 'The volume of rbd-db keeps the old data for a rollback'
+echo 'The old data remains on the rbd-db volume for a rollback'

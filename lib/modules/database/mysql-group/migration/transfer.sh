@@ -13,7 +13,7 @@ system="('mysql', 'sys', 'information_schema', 'performance_schema')"
 names=$(old <<< "SELECT schema_name FROM information_schema.schemata WHERE schema_name NOT IN $system AND schema_name NOT LIKE '%lost+found'")
 [ -n "$names" ] || { echo 'rbd-db has no databases' >&2; exit 1; }
 mapfile -t databases <<< "$names"
-[ "$2" = copy ] || { echo "rbd-db has the databases ${databases[*]}"; exit 0; }
+[ "$2" = copy ] || { echo "Databases in rbd-db: ${databases[*]}"; exit 0; }
 
 # MySQL 8.0 allowed foreign keys to non-unique columns. A group replicates InnoDB only, and its root is local.
 # shellcheck disable=SC2016
@@ -41,4 +41,4 @@ while IFS= read -r line; do
   [[ $'\n'$after$'\n' == *$'\n'"$line"$'\n'* ]] || echo "Table ${line%%$'\t'*} differs from its copy: check what else writes to rbd-db" >&2
 done <<< "$before"
 [ "$before" = "$after" ]
-echo "All $tables tables have the same rows in rbd-db and in the group"
+echo "All $tables tables have the same rows in rbd-db and in the MySQL group"
