@@ -33,13 +33,13 @@ export function exportKubeadm(runbook: Runbook): ExportedFile[] {
 
 function readme(plan: string, files: ExportedFile[], variables: string[], etcdApart: boolean): string {
   const apiServerFiles = files.some(({ content }) => content.includes(apiServerFolder))
-    ? '\n\nEach control plane first needs the files of the script `api-server-files` of the shell export, all with the same key.'
+    ? '\n\nFirst run the `api-server-files` script from the shell export on each control plane node, with the same key on all of them.'
     : '';
   const [first, ...joins] = files.map(({ path }) => path);
   return `# ${plan}: kubeadm configuration
 
-Secrets are not in these files. Set the variables, fill them in, and run one host at a time, in this order; a control plane
-joins only after the one before it is ready:${apiServerFiles}${etcdApart ? '\n\nFirst set up etcd on its own hosts, with the scripts `etcd-member` and `etcd-client` of the shell export.' : ''}
+These files contain no secrets. Set the variables below, then run the commands in order, one host at a time. Join a control plane
+node only after the previous one is ready.${apiServerFiles}${etcdApart ? '\n\nFirst set up etcd on its dedicated hosts with the `etcd-member` and `etcd-client` scripts from the shell export.' : ''}
 
 ${variables.map((name) => `    export ${name}=${hints[name] ?? ''}`).join('\n')}
 

@@ -49,6 +49,13 @@ test('a script asks for a secret that it was not given before it does anything',
   expect(existsSync(made)).toBe(false);
 });
 
+test('a script keeps dollar signs in the command that reads an output', () => {
+  const script = join(folder, 'dollars.sh');
+  const outputs = [{ id: 'answer', read: "echo '$$ $& 42$'\n", secret: false }];
+  writeFileSync(script, exportStep({ ...sample, files: [], act: 'true\n', verify: 'true\n', outputs }));
+  expect(execFileSync('bash', [script], { encoding: 'utf8' })).toBe('OUTPUT_ANSWER=$$ $& 42$\n');
+});
+
 test('a step that fails ends its script with an error', () => {
   const script = join(folder, 'failing.sh');
   writeFileSync(script, exportStep({ ...sample, files: [], act: 'false\n', verify: 'true\n', outputs: [] }));

@@ -1,4 +1,5 @@
 import { quote } from '@/lib/text/quote';
+import { scriptFile } from '@/lib/text/script-file';
 import { withoutConsoleSteps } from './downloads';
 import { placeholder } from './render';
 import type { CredentialPart, Runbook, SecretSpec, Step } from './runbook';
@@ -91,13 +92,16 @@ function formed(asked: Asked): string[] {
   ];
 }
 
+const fillFunctions = scriptFile('lib/runbook/export-functions.sh');
+const shellFunction = (name: string, lines: string[]) => `${name}() {\n  ${lines.join('\n  ') || ':'}\n}`;
+
 /** One step as a script that runs on its host as root, from a copy of the bundle there. */
 export function exportStep(step: Step): string {
   const values = valuesOf(step);
   const names = new Map(values.map(({ kind, id }) => [variable(kind, id), { kind, id }]));
   const asked = [...names].map(
     ([name, { kind, id }]) =>
-      `: "\${${name}:?set it: ${kind === 'secret' ? 'a secret, see README' : `printed by the step that reads ${id}`}}"`,
+      `: "\${${name}:?${kind === 'secret' ? 'set this secret; see README.md' : `set this to the value printed by the step that outputs ${id}`}}"`,
   );
   asked.push(...values.flatMap(formed));
   const replaced = values.map((value) => `line=\${line//"${value.whole}"/"$${formVariable(value)}"}`);
@@ -109,42 +113,25 @@ export function exportStep(step: Step): string {
       `[ -f ${quote(path)} ] || ${decompress ? 'zstd -dc --' : 'cat --'} "$SLIPWAY_BUNDLE"/${quote(artifact)} > ${quote(path)}`,
   );
   const secretFiles = step.files.filter(({ path }) => path.startsWith('/run/slipway/')).map(({ path }) => quote(path));
+  const reads = step.outputs.filter(({ secret }) => !secret).map(({ id, read }) => `${subshell(`read-${id}`, read)}\n`);
   return `#!/bin/bash
-# ${step.id} (phase ${step.phase})${step.needs.length > 0 ? `\n# after: ${step.needs.join(', ')}` : ''}
-# as root on ${step.host}; put in place what is missing, run, prove
+# ${step.id} (phase ${step.phase})${step.needs.length > 0 ? `\n# Run after: ${step.needs.join(', ')}` : ''}
+# Run as root on ${step.host}. Writes the required files, runs the step and verifies the result.
 set -Eeuo pipefail
 umask 077
 ${asked.join('\n')}
-${uploads.length > 0 ? `: "\${SLIPWAY_BUNDLE:?the folder with a copy of the bundle on this host}"\n` : ''}work=$(mktemp -d)
+${uploads.length > 0 ? `: "\${SLIPWAY_BUNDLE:?set this to the directory that contains a copy of the bundle on this host}"\n` : ''}work=$(mktemp -d)
 trap 'rm -rf "$work"${secretFiles.length > 0 ? `; rm -f ${secretFiles.join(' ')}` : ''}' EXIT
-fill() {
-  local line
-  while IFS= read -r line; do
-${replaced.map((text) => `    ${text}`).join('\n') || '    :'}
-    printf '%s\\n' "$line"
-  done
-}
-script() {
-  local line
-  while IFS= read -r line; do
-${[...replaced, ...checksums].map((text) => `    ${text}`).join('\n') || '    :'}
-    printf '%s\\n' "$line"
-  done < "$work/$1" > "$work/$1.filled"
-  bash "$work/$1.filled"
-}
+${shellFunction('fill_values', replaced)}
+${shellFunction('fill_checksums', checksums)}
+${fillFunctions}
 ${uploads.length > 0 ? `mkdir -p /var/lib/slipway/artifacts\n${uploads.join('\n')}\n` : ''}${step.files.map(writeFile).join('\n')}
 ${subshell('act', step.act)}
 ${subshell('verify', step.verify)}
-script act
+${reads.join('')}script act
 script verify
-${step.outputs.map(({ id, secret }) => (secret ? `# ${id} is a secret: read it on this host when you need it` : `echo "${variable('output', id)}=$(script ${quote(`read-${id}`)})"`)).join('\n')}
-`.replace(
-    'script act\n',
-    `${step.outputs
-      .filter(({ secret }) => !secret)
-      .map(({ id, read }) => `${subshell(`read-${id}`, read)}\n`)
-      .join('')}script act\n`,
-  );
+${step.outputs.map(({ id, secret }) => (secret ? `# ${id} is a secret and is not printed. Read it on this host when you need it.` : `echo "${variable('output', id)}=$(script ${quote(`read-${id}`)})"`)).join('\n')}
+`;
 }
 
 const partNames: Record<CredentialPart, string> = {
@@ -156,7 +143,7 @@ const partNames: Record<CredentialPart, string> = {
 };
 
 function originOf(spec: SecretSpec): string {
-  if (spec.scope === 'snapshot') return `what opens snapshot ${spec.snapshot}`;
+  if (spec.scope === 'snapshot') return `the password of snapshot ${spec.snapshot}`;
   if (spec.scope !== 'credential') return spec.kind;
   return `${spec.user === undefined ? '' : `${spec.user}:PASSWORD, with `}${partNames[spec.part]} of credential ${spec.credential}`;
 }
@@ -165,15 +152,15 @@ function originOf(spec: SecretSpec): string {
 export function readmeOf(runbook: Runbook, scripts: { path: string; host: string }[]): string {
   const secrets = runbook.secrets.map((spec) => `    ${variable('secret', spec.id)}   ${originOf(spec)}`);
   const stored = runbook.secrets.some(({ scope }) => scope === 'credential');
-  return `# ${runbook.plan}: what Slipway runs, as shell scripts
+  return `# ${runbook.plan}: Slipway runbook as shell scripts
 
-Run them in this order, each as root on the host in its name, with a copy of the bundle in SLIPWAY_BUNDLE. Values that the
-scripts ask for (the same in all of them):
+Run the scripts in the order listed below, each as root on the host in its path. Set SLIPWAY_BUNDLE to a copy of the bundle
+on that host. The scripts read these environment variables; use the same values for all scripts:
 
 ${secrets.join('\n')}
 
     bootstrap-token: [a-z0-9]{6}.[a-z0-9]{16}    hex-32: openssl rand -hex 32    base64-32: openssl rand -base64 32    password-8: 8 of [A-Za-z0-9]
-${stored ? '\nA credential is of the console’s store and is not in these files: fill in what the service itself was set up with.\n' : ''}
+${stored ? '\nCredentials are stored in Slipway and are not in these files. Use the values that each service was configured with.\n' : ''}
 ${scripts.map(({ path, host }) => `- ${path} on ${host}`).join('\n')}
 `;
 }
