@@ -10,7 +10,7 @@ apply_long() {
       return
     fi
     [[ $try != 3 && $said =~ $broke ]] || break
-    echo "The API's answer broke off (${BASH_REMATCH[0]}); applying again" >&2
+    echo "The API request was interrupted (${BASH_REMATCH[0]}); retrying kubectl apply" >&2
     sleep 3
   done
   grep -v ' serverside-applied$' <<< "$said" >&2 || true

@@ -14,7 +14,7 @@ cat`,
     `${applyLong}\necho manifest | apply_long -f -`,
   );
 const lost = 'Unable to connect to the server: http2: client connection lost';
-const again = "The API's answer broke off (connection lost); applying again\n";
+const again = 'The API request was interrupted (connection lost); retrying kubectl apply\n';
 
 test('a manifest whose connection broke is applied again, whole', () => {
   expect(applied(2, lost)).toEqual({ exitCode: 0, said: `manifest\n${again}${again}` });

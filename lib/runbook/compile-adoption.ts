@@ -23,9 +23,9 @@ export function compileAdoption(plan: Plan): Runbook {
       needs: [],
       observe: 'exit 1',
       act: `kubectl -n kube-system get configmap kubeadm-config -o name ||
-  { echo "Found no settings of kubeadm in this cluster. Slipway looks after clusters of kubeadm only; on others it installs Rainbond" >&2; exit 1; }`,
+  { echo "Could not read ConfigMap kube-system/kubeadm-config. Slipway manages only kubeadm clusters; on other clusters it can only install Rainbond" >&2; exit 1; }`,
       verify: `kubectl get nodes ${quoteAll(plan.hosts.map(({ name }) => name))} ||
-  { echo "Needed: a node for each host of the plan. Take the others out of it, or join them by Add hosts on the cluster's page" >&2; exit 1; }`,
+  { echo "Every host in the plan must be a node of the cluster. Remove the other hosts from the plan, or join them with Add hosts on the cluster page" >&2; exit 1; }`,
       estimateSeconds: 1,
     },
   );

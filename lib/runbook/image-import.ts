@@ -36,7 +36,7 @@ export function imageImport(
   const pins = pin ? `${pinFunctions(ctr)}\n` : '';
   const present = `${pins}present() {
   local have tag
-  have=$(${ctr} images ls -q 2>/dev/null) || { echo 'containerd does not answer'; return 1; }
+  have=$(${ctr} images ls -q 2>/dev/null) || { echo 'containerd is not responding'; return 1; }
   for tag in ${tags.map(quote).join(' ')}; do
     grep -qxF -- "$tag" <<< "$have" || { echo "$tag is missing"; return 1; }
   done${pin ? `\n  are_pinned ${quoteAll(tags)}` : ''}

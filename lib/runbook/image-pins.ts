@@ -26,7 +26,7 @@ unpin_superseded "\${current[@]}"`,
     verify: `${head}
 old=$(superseded "\${current[@]}")
 [ -z "$old" ] || { echo "still pinned: $old" >&2; exit 1; }
-echo 'No replaced image is pinned'`,
+echo 'No superseded images are pinned'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });

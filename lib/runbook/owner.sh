@@ -19,11 +19,11 @@ mark() { printf '%s\n' "$plan" ${plan_id:+"$plan_id"} > "$1"; }
 # MARKER: ends the step when what is on this host isn't this plan's
 only_mine() {
   if namesake "$1"; then
-    echo "This host holds the Kubernetes of another plan named $owner (id $owner_id, not $plan_id). Uninstall that one, or reset this host by hand (kubeadm reset), to use it here." >&2
+    echo "This host belongs to the cluster of another plan named $owner (id $owner_id, not $plan_id). To use the host in this plan, uninstall that cluster or run kubeadm reset on the host." >&2
     exit 1
   fi
   if ! mine "$1"; then
-    echo 'This host holds a Kubernetes that Slipway did not set up: /etc/kubernetes. Reset it by hand (kubeadm reset) to use it here.' >&2
+    echo 'This host has a Kubernetes installation in /etc/kubernetes that Slipway did not set up. To use the host in this plan, run kubeadm reset on it.' >&2
     exit 1
   fi
 }

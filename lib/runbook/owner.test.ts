@@ -43,7 +43,9 @@ test('where one side knows no id the name decides, and without a marker there is
   rmSync(marker);
   expect(judged({ name: 'prod', id: 'a1' })).toEqual({
     ends: true,
-    said: expect.stringMatching(/^This host holds a Kubernetes that Slipway did not set up/),
+    said: expect.stringMatching(
+      /^This host has a Kubernetes installation in \/etc\/kubernetes that Slipway did not set up/,
+    ),
   });
   writeFileSync(marker, '');
   expect(judged({ name: 'prod', id: 'a1' }).ends).toBe(true);

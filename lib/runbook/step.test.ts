@@ -16,7 +16,7 @@ test('what still holds is said once', () => {
 });
 
 test('what the cluster undoes for a moment is waited for again', () => {
-  expect(verify(2, 60)).toEqual({ exitCode: 0, said: 'Waiting for what held a moment ago: one pod is replaced\n' });
+  expect(verify(2, 60)).toEqual({ exitCode: 0, said: 'Waiting for the check to pass again: one pod is replaced\n' });
 });
 
 test('what stays undone fails, with what was seen last', () => {

@@ -107,4 +107,4 @@ export const lastWarning = scriptFile('lib/runbook/last-warning.sh');
  * @param seconds less than the verify's deadline
  */
 export const stillHolds = (check: string, seconds = 90): string => `${waitFor}
-if shown=$(${check}); then [ -z "$shown" ] || echo "$shown"; else wait_for ${seconds} 'what held a moment ago' ${check} || exit 1; fi`;
+if shown=$(${check}); then [ -z "$shown" ] || echo "$shown"; else wait_for ${seconds} 'the check to pass again' ${check} || exit 1; fi`;

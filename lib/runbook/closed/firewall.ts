@@ -88,7 +88,7 @@ ${removed} || exit 1`,
 [ ! -e ${program} ] || bash ${program} unload
 rm -rf ${unitPath} ${firewallFolder}
 systemctl daemon-reload`,
-    verify: `[[ "$(iptables-save -t mangle 2>/dev/null)" != *SLIPWAY-* ]] && ${removed} || { echo 'The firewall is still there' >&2; exit 1; }
+    verify: `[[ "$(iptables-save -t mangle 2>/dev/null)" != *SLIPWAY-* ]] && ${removed} || { echo 'The firewall rules or files are still present' >&2; exit 1; }
 echo 'The firewall is removed'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,

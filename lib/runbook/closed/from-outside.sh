@@ -32,7 +32,7 @@ if [ -n "$network" ]; then
   "${outside[@]}" ip link set outside up
   "${outside[@]}" ip route add default via "$network.1"
 else
-  echo 'The admin networks include the test addresses: not tested from outside'
+  echo 'Skipping the external test: the admin networks include the test addresses'
   public='' private=''
 fi
 results=$(

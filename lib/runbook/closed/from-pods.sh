@@ -22,22 +22,22 @@ targets_of() { # NAMESPACE
   # shellcheck disable=SC2016,SC2086 # a Go template; lists of words
   targets=$(kubectl -n "$1" get services -o 'go-template={{range $s := .items}}{{range .spec.ports}}{{$s.metadata.name}} {{$s.spec.clusterIP}}:{{.port}}{{"\n"}}{{end}}{{end}}' |
     awk -v names=" ${names//$'\n'/ } " 'index(names, " " $1 " ") { print $2 }') && targets=$(answering $targets)
-  [ -n "$targets" ] || { echo "none of the Services ${names//$'\n'/, } in $1 answers this host"; return 1; }
+  [ -n "$targets" ] || { echo "none of the Services ${names//$'\n'/, } in namespace $1 is reachable from this host"; return 1; }
   echo "$targets"
 }
 # shellcheck disable=SC2086
 private=$(answering $ports)
 for each in $(tr ' ' '\n' <<< "$services" | cut -d/ -f1 | sort -u); do
-  wait_for 60 "the Services of $each" targets_of "$each"
+  wait_for 60 "the Services in namespace $each" targets_of "$each"
   private+=$'\n'$(targets_of "$each")
 done
 private=$(xargs <<< "$private")
-[ -n "$private" ] || { echo "None of $ports answers this host" >&2; exit 1; }
+[ -n "$private" ] || { echo "None of $ports is reachable from this host" >&2; exit 1; }
 control=$(kubectl -n default get service kubernetes -o 'jsonpath={.spec.clusterIP}:{.spec.ports[0].port}')
 control+=" $(kubectl -n kube-system get service kube-dns -o 'jsonpath={.spec.clusterIP}'):53"
 
 running() { kubectl -n $namespace get pods --field-selector status.phase=Running -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.nodeName}{"\n"}{end}'; }
-all_run() { [ "$(running | wc -l)" -ge "$count" ] || { echo "not on every node yet $(last_warning $namespace)"; return 1; }; }
+all_run() { [ "$(running | wc -l)" -ge "$count" ] || { echo "not running on every node yet $(last_warning $namespace)"; return 1; }; }
 wait_for 120 'the test pods' all_run
 
 closed_for() { # POD NODE
@@ -46,17 +46,17 @@ closed_for() { # POD NODE
   # shellcheck disable=SC2016,SC2086 # for the shell of the pod; lists of words
   open=$(kubectl -n $namespace exec "$1" -- sh -c 'for t; do { timeout 5 nc -w 3 "${t%:*}" "${t##*:}" < /dev/null > /dev/null 2>&1; [ $? = 1 ] || echo "$t"; } & done; wait' sh $control $private < /dev/null) || return 1
   for target in $control; do
-    grep -qxF "$target" <<< "$open" || { echo "a pod on $2 doesn't reach $target, which must be open"; return 1; }
+    grep -qxF "$target" <<< "$open" || { echo "a pod on $2 cannot reach $target, which must be open"; return 1; }
     open=$(grep -vxF "$target" <<< "$open") || true
   done
   [ -z "$open" ] || {
-    echo "a pod on $2 reaches ${open//$'\n'/, }. For a Service address, see the log of kube-network-policies in kube-system: it needs the kernel module nft_queue"
+    echo "a pod on $2 can reach ${open//$'\n'/, }. For a Service address, check the kube-network-policies log in kube-system: it requires the nft_queue kernel module"
     return 1
   }
 }
 tests=()
 while read -r pod node; do
-  { wait_for 45 "private ports to be closed on $node" closed_for "$pod" "$node" && echo "A pod on $node reaches the API and DNS, and none of $private"; } &
+  { wait_for 45 "private ports to be closed on $node" closed_for "$pod" "$node" && echo "A pod on $node can reach the API server and DNS, and cannot reach $private"; } &
   tests+=($!)
 done <<< "$(running)"
 for each in "${tests[@]}"; do wait "$each"; done

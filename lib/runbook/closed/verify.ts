@@ -34,7 +34,7 @@ function test(action: string, host: string, needs: string[], act: string, state 
     observe: `${key}\n${passed} || exit 1`,
     act: `${key}\n${act}\nmkdir -p /var/lib/slipway/stamps\nkey > ${stampPath(action)}`,
     verify: `${key}
-${passed} || { echo 'These rules have not passed the test' >&2; exit 1; }
+${passed} || { echo 'The current rules have not passed the connectivity test' >&2; exit 1; }
 echo 'Private ports are closed, and public ones are open'`,
     deadlineSeconds: { act: 420 },
     estimateSeconds: 6,

@@ -30,7 +30,7 @@ fi
 install -d -m 0755 "$root"
 touch "$root/.slipway"
 for path in $targets; do
-  if has_own_mount "$path"; then echo "$path has a mount of its own, which stays"; continue; fi
+  if has_own_mount "$path"; then echo "Skipping $path: it is already a separate mount"; continue; fi
   source=$(source_of "$path")
   if ! is_bound "$path"; then
     echo "Mounting $source at $path"

@@ -15,11 +15,11 @@ start() {
   return 1
 }
 { [ ! -e "$unfinished" ] && start; } || {
-  echo 'Nothing keeps this clock; installing' "$clock_package"
+  echo 'No time service is running; installing' "$clock_package"
   if install_daemon && start; then :; else
     # Going on without a daemon is tolerable; a broken package database is not.
     [ ! -e "$unfinished" ] || exit 1
-    echo 'No daemon to be had: the clock is left as it is'
+    echo 'Could not install or start a time service: the clock is not synchronized'
     mkdir -p /var/lib/slipway/stamps
     touch /var/lib/slipway/stamps/clock-unavailable
   fi

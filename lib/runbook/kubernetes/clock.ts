@@ -32,8 +32,8 @@ ${script}
 )
 ${scriptFile('lib/runbook/kubernetes/clock.act.sh', { clock_units: host.family.clockUnits.join(' '), clock_package: host.family.packages.chronyd, unfinished })}`,
     verify: `${running}
-if unit=$(clock_unit); then echo "$unit keeps the clock"; else
-  [ -f /var/lib/slipway/stamps/clock-unavailable ] || { echo 'no daemon keeps the clock' >&2; exit 1; }
+if unit=$(clock_unit); then echo "Time service $unit is running"; else
+  [ -f /var/lib/slipway/stamps/clock-unavailable ] || { echo 'No time service is running' >&2; exit 1; }
 fi`,
     deadlineSeconds: { act: 600 },
     estimateSeconds: 2,

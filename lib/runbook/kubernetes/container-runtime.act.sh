@@ -3,13 +3,13 @@
 # `open_containerd`, `open_runc` and `open_cni`, which print the unpacked files.
 
 mkdir -p /etc/containerd/certs.d /etc/cni/net.d /opt/cni/bin /usr/local/sbin
-echo 'containerd'
+echo 'Installing containerd'
 open_containerd | tar -x -C /usr/local --no-same-owner bin/containerd bin/containerd-shim-runc-v2 bin/ctr
-echo 'runc'
+echo 'Installing runc'
 open_runc > /usr/local/sbin/runc.new
 chmod 0755 /usr/local/sbin/runc.new
 mv -f /usr/local/sbin/runc.new /usr/local/sbin/runc
-echo 'CNI plugins'
+echo 'Installing CNI plugins'
 open_cni | tar -x -C /opt/cni/bin --no-same-owner
 write_stamp
 echo 'Starting containerd'
@@ -17,4 +17,4 @@ systemctl daemon-reload
 systemctl enable --quiet containerd
 # restart, not start: one that runs already must read the configuration; containers go on (KillMode=process)
 systemctl restart containerd
-cri_works || { echo 'The CRI plugin of containerd did not start. Check the containerd override, and see journalctl -u containerd' >&2; exit 1; }
+cri_works || { echo 'The containerd CRI plugin did not start. Check the containerd override, and see journalctl -u containerd' >&2; exit 1; }

@@ -23,7 +23,7 @@ export function etcdSnapshot(plan: Plan, host: PlanHost, newest: number | null) 
   return {
     act: script('look'),
     verify: `${script('member')}
-echo "The snapshot is taken from the member of $(member_to_ask)"`,
+echo "Taking the snapshot from etcd member $(member_to_ask)"`,
     outputs: [
       { id: 'etcd-revision', read: script('revision'), secret: false },
       {

@@ -26,7 +26,7 @@ etcd_members() { # ADDRESS: a line per member as that host knows it: ID, voter|l
 }
 etcd_votes() { # ADDRESS: prints what that host's own member says of itself; 0 when it votes and knows a leader
   local answer
-  answer=$(etcd_ask "$1" maintenance/status '{}') || { echo "etcd at $1 does not answer"; return 1; }
-  case $answer in *'"isLearner":true'*) echo "etcd member of $1 is still a learner"; return 1 ;; esac
-  case $answer in *'"leader":"'[1-9]*) echo "etcd member of $1 votes" ;; *) echo "etcd member of $1 knows no leader"; return 1 ;; esac
+  answer=$(etcd_ask "$1" maintenance/status '{}') || { echo "etcd at $1 is not responding"; return 1; }
+  case $answer in *'"isLearner":true'*) echo "etcd member $1 is still a learner"; return 1 ;; esac
+  case $answer in *'"leader":"'[1-9]*) echo "etcd member $1 is a voting member" ;; *) echo "etcd member $1 has no leader"; return 1 ;; esac
 }

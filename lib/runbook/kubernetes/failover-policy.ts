@@ -92,7 +92,7 @@ wait_for 90 'the admission policy' policy_works
 shorten_tolerations`,
       verify: `${functions}
 none_slow >&2
-echo 'Platform pods leave an unreachable node after ${seconds} s'`,
+echo 'Platform pods are evicted from an unreachable node after ${seconds} s'`,
       estimateSeconds: 2,
     }),
   ];

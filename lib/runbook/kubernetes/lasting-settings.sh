@@ -17,20 +17,20 @@ vendor_contradicts() { grep -qsE "$contrary" {/run,/usr/local/lib,/usr/lib}/sysc
 settings_last() {
   local found
   found=$(contrary_files)
-  [ -z "$found" ] || { echo "${found//$'\n'/, } turns forwarding or bridge filtering off at boot"; return 1; }
+  [ -z "$found" ] || { echo "${found//$'\n'/, } disables IP forwarding or bridge filtering at boot"; return 1; }
   ! vendor_contradicts || [ -e $last_settings ] || { echo "$last_settings is missing"; return 1; }
   [ ! -d ${cloud_settings%/*} ] || [ -e $cloud_settings ] || { echo 'cloud-init may rewrite /etc/hosts at boot'; return 1; }
 }
 make_lasting() {
   local path
   contrary_files | while read -r path; do
-    echo "$path turns forwarding or bridge filtering off: those lines become comments (the old file is $path.slipway)"
+    echo "Commenting out the lines in $path that disable IP forwarding or bridge filtering (backup: $path.slipway)"
     [ -e "$path.slipway" ] || cp -p "$path" "$path.slipway"
     sed -i -E "s,$contrary,# off for Kubernetes (slipway): &," "$path"
   done
   ! vendor_contradicts || ln -sf 90-slipway.conf $last_settings
   [ -d ${cloud_settings%/*} ] || return 0
-  echo 'cloud-init no longer rewrites /etc/hosts or the hostname'
+  echo 'Configuring cloud-init to preserve /etc/hosts and the hostname'
   # for user data, which overrides that file
   cat > $names_unit << 'UNIT'
 [Unit]

@@ -27,7 +27,7 @@ it('says what to do when a host’s own repositories fail, and leaves a mark for
   const { exitCode, said, marked } = installOwn(2);
   expect({ exitCode, marked }).toEqual({ exitCode: 1, marked: true });
   expect(said).toContain("own repositories don't give: conntrack socat");
-  expect(said).toContain('run the preflight again');
+  expect(said).toContain('run preflight again');
 });
 
 it('tries them a second time, and takes the mark away once they work', () => {

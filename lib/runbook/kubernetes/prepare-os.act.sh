@@ -9,15 +9,15 @@ record_original
 # First, because a policy can deny what follows: hostnamectl then waits 25 s.
 if [ "$relax_selinux" = yes ]; then
   if selinux_enforces; then
-    echo 'SELinux permissive'
+    echo 'Setting SELinux to permissive mode'
     setenforce 0
   fi
   ! selinux_enforces_at_boot || replace_selinux_mode enforcing permissive -i --follow-symlinks /etc/selinux/config
 fi
-echo 'Kernel modules'
+echo 'Loading kernel modules'
 # tolerant: they may be built in; what counts is checked at the end
-for module in overlay br_netfilter nf_conntrack vxlan; do modprobe "$module" 2>/dev/null || echo "$module: not loaded as a module"; done
-echo 'Kernel settings'
+for module in overlay br_netfilter nf_conntrack vxlan; do modprobe "$module" 2>/dev/null || echo "Could not load module $module; it may be built into the kernel"; done
+echo 'Setting kernel parameters'
 # by hand and not from the file: sysctl before 3.3.16 doesn't know the dash before a name, which systemd does
 sysctl -q -w net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1
 sysctl -q -w net.bridge.bridge-nf-call-ip6tables=1 2>/dev/null || true
@@ -25,21 +25,21 @@ sysctl -q -w net.bridge.bridge-nf-call-ip6tables=1 2>/dev/null || true
 make_lasting
 . lib/runbook/kubernetes/kernel-unit.sh
 install_kernel_unit
-echo 'Swap off'
+echo 'Disabling swap'
 switch_swap_off
 if [ -f /etc/fstab ] && ! without_boot_swap /etc/fstab | cmp -s - /etc/fstab; then
-  echo 'Swap in /etc/fstab gets the option noauto (the old file is /etc/fstab.slipway)'
+  echo 'Adding the noauto option to swap entries in /etc/fstab (backup: /etc/fstab.slipway)'
   [ -e /etc/fstab.slipway ] || cp -p /etc/fstab /etc/fstab.slipway
   without_boot_swap /etc/fstab > /var/lib/slipway/fstab.new
   cat /var/lib/slipway/fstab.new > /etc/fstab
   rm -f /var/lib/slipway/fstab.new
 fi
 if [ "$(hostname)" != "$host_name" ]; then
-  echo 'Hostname' "$host_name"
+  echo 'Setting the hostname to' "$host_name"
   printf '%s\n' "$host_name" > /etc/hostname
   hostnamectl set-hostname "$host_name" 2>/dev/null || hostname "$host_name"
 fi
-echo 'Names of all hosts in /etc/hosts'
+echo 'Adding all cluster hosts to /etc/hosts'
 # written in place: the file may be a mount of its own
 kept=$(sed '/^# slipway begin$/,/^# slipway end$/d' /etc/hosts)
 { printf '%s\n' "$kept"; cat "$hosts_block"; } > /var/lib/slipway/hosts.new

@@ -5,11 +5,11 @@
 
 kernel_ready() {
   local name
-  grep -qw overlay /proc/filesystems || { echo 'the kernel has no overlay file system'; return 1; }
+  grep -qw overlay /proc/filesystems || { echo 'the kernel does not support the overlay file system'; return 1; }
   for name in net/ipv4/ip_forward net/bridge/bridge-nf-call-iptables; do
     [ "$(cat "/proc/sys/$name" 2>/dev/null)" = 1 ] || { echo "/proc/sys/$name is not 1"; return 1; }
   done
 }
-named() { [ "$(hostname)" = "$host_name" ] || { echo "hostname is $(hostname)"; return 1; }; }
-hosts_known() { sed -n '/^# slipway begin$/,/^# slipway end$/p' /etc/hosts | cmp -s - "$hosts_block" || { echo '/etc/hosts lacks the block'; return 1; }; }
+named() { [ "$(hostname)" = "$host_name" ] || { echo "hostname is $(hostname), expected $host_name"; return 1; }; }
+hosts_known() { sed -n '/^# slipway begin$/,/^# slipway end$/p' /etc/hosts | cmp -s - "$hosts_block" || { echo 'the cluster entries in /etc/hosts are missing or outdated'; return 1; }; }
 . lib/runbook/kubernetes/selinux.sh

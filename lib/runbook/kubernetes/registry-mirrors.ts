@@ -110,10 +110,10 @@ former | while read -r file; do
   rm -f "$file"
   rmdir --ignore-fail-on-non-empty "$(dirname "$file")"
 done
-echo 'containerd asks mirrors for images of: ${registries.join(', ') || 'no registry'}'`,
+echo 'Registries with containerd mirrors: ${registries.join(', ') || 'none'}'`,
     verify: `${filesInPlace(files)}
 ${former}
-[ -z "$(former)" ] || { echo "still there: $(former)" >&2; exit 1; }
+[ -z "$(former)" ] || { echo "not removed: $(former)" >&2; exit 1; }
 grep -q 'config_path.*/etc/containerd/certs.d' /etc/containerd/config.toml || { echo 'containerd does not read /etc/containerd/certs.d: config_path is not set in /etc/containerd/config.toml' >&2; exit 1; }`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,

@@ -8,7 +8,7 @@ dns_pods() { # NAME NODE READY of those that aren't terminating
 dns_ready() {
   local pods
   pods=$(dns_pods) || return 1
-  [ -n "$pods" ] && ! grep -qv ' True$' <<< "$pods" || { echo 'a pod of CoreDNS is not Ready'; return 1; }
+  [ -n "$pods" ] && ! grep -qv ' True$' <<< "$pods" || { echo 'a CoreDNS pod is not Ready'; return 1; }
 }
 dns_spread() { # a single pod, or a single node that isn't cordoned, is the owner's choice
   local pods open

@@ -24,7 +24,7 @@ export function spreadDns({ plan, first, hosts }: Context): Step[] {
       act: `${functions}\n${apply}\nspread_dns`,
       verify: `${functions}
 wait_for 90 'CoreDNS on two nodes' dns_spread
-echo 'Cluster DNS survives the loss of a host'`,
+echo 'Cluster DNS can tolerate a host failure'`,
       deadlineSeconds: { act: 700 },
       estimateSeconds: 4,
     }),

@@ -14,6 +14,6 @@ systemctl mask --quiet swap.target`;
 
 /** bash: `swap_off`: nothing is swapped to, and nothing will be after the next boot. */
 export const swapOff = `swap_off() {
-  [ "$(wc -l < /proc/swaps)" -le 1 ] || { echo 'swap is on'; return 1; }
-  [ "$(systemctl is-enabled swap.target 2>/dev/null)" = masked ] || { echo 'swap comes back with the next boot: swap.target is not masked'; return 1; }
+  [ "$(wc -l < /proc/swaps)" -le 1 ] || { echo 'swap is enabled'; return 1; }
+  [ "$(systemctl is-enabled swap.target 2>/dev/null)" = masked ] || { echo 'swap will be enabled again at the next boot: swap.target is not masked'; return 1; }
 }`;

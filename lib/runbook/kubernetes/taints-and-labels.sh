@@ -8,14 +8,14 @@ as_wanted() {
   local name tainted labels label found rc=0 all
   all=$(kubectl get nodes -o 'go-template={{range .items}}{{.metadata.name}}{{range .spec.taints}} taint:{{.key}}:{{.effect}}{{end}}{{range $k, $v := .metadata.labels}} {{$k}}={{$v}}{{end}}{{"\n"}}{{end}}') || return 2
   while read -r name tainted labels; do
-    found=" $(printf '%s\n' "$all" | grep -- "^$name ") " || { echo "$name is not a node"; return 1; }
+    found=" $(printf '%s\n' "$all" | grep -- "^$name ") " || { echo "node $name not found"; return 1; }
     case $tainted,$found in
       yes,*" taint:$taint "*|any,*) ;;
-      yes,*) echo "$name lacks the taint $taint"; rc=1 ;;
-      no,*" taint:$taint "*) echo "$name has the taint $taint"; rc=1 ;;
+      yes,*) echo "$name is missing the taint $taint"; rc=1 ;;
+      no,*" taint:$taint "*) echo "$name still has the taint $taint"; rc=1 ;;
     esac
     for label in $(printf %s "$labels" | tr , ' '); do
-      case $found in *" $label "*) ;; *) echo "$name lacks the label $label"; rc=1 ;; esac
+      case $found in *" $label "*) ;; *) echo "$name is missing the label $label"; rc=1 ;; esac
     done
   done <<< "$wanted_nodes"
   while read -r name label; do

@@ -66,10 +66,10 @@ export function taintsAndLabels(context: Context, before: Plan | null = null): S
     observe: `${check}
 command -v kubectl >/dev/null || exit 1
 as_wanted >/dev/null || exit 1`,
-    act: commands.length > 0 ? commands.join('\n') : "echo 'No role asks for a taint or a label'",
+    act: commands.length > 0 ? commands.join('\n') : "echo 'No host role requires a taint or label'",
     verify: `${check}
 ${stillHolds('as_wanted')}
-echo 'Taints and labels are as the roles want them'`,
+echo 'Node taints and labels match the host roles'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });

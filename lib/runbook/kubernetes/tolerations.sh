@@ -20,7 +20,7 @@ slow_pods() { # NAMESPACE NAME of those that were created before the policy
 none_slow() {
   local slow
   slow=$(slow_pods) || return 1
-  [ -z "$slow" ] || { echo "These pods would stay on a lost host for minutes: ${slow//$'\n'/, }"; return 1; }
+  [ -z "$slow" ] || { echo "These pods would take minutes to be evicted from an unreachable node: ${slow//$'\n'/, }"; return 1; }
 }
 shorten_tolerations() { # a running pod may gain a toleration, and isn't restarted for it
   local slow namespace name said

@@ -6,10 +6,10 @@
 . lib/runbook/kubernetes/etcd.sh
 proved() {
   local members address
-  members=$(etcd_members "${addresses%% *}") || { echo 'etcd does not answer'; return 1; }
+  members=$(etcd_members "${addresses%% *}") || { echo 'etcd is not responding'; return 1; }
   for address in $addresses; do
-    grep -q " voter started https://$address:2380$" <<< "$members" || { echo "etcd member of $address does not vote"; return 1; }
+    grep -q " voter started https://$address:2380$" <<< "$members" || { echo "$address is not a started, voting etcd member"; return 1; }
     etcd_votes "$address" || return 1
   done
-  [ "$(printf '%s\n' "$members" | wc -l)" = "$member_count" ] || { echo 'etcd has other members as well:'; printf '%s\n' "$members"; return 1; }
+  [ "$(printf '%s\n' "$members" | wc -l)" = "$member_count" ] || { echo 'etcd has unexpected members. Current members:'; printf '%s\n' "$members"; return 1; }
 }

@@ -16,11 +16,11 @@ probes_run() {
   local found
   found=$(kubectl -n slipway-verify get pods -o 'jsonpath={range .items[*]}{.spec.nodeName}={.status.containerStatuses[0].ready} {end}') || return 1
   [ "$(printf %s "$found" | tr ' ' '\n' | grep -c '=true$')" -ge "$count" ] || {
-    echo "probes: $found $(last_warning slipway-verify)"
+    echo "test pod readiness: $found $(last_warning slipway-verify)"
     return 1
   }
 }
-wait_for 120 'a probe on every node' probes_run
+wait_for 120 'a test pod on every node' probes_run
 pods=$(kubectl -n slipway-verify get pods -l app=probe -o 'jsonpath={range .items[*]}{.metadata.name} {.status.podIP} {.spec.nodeName}{"\n"}{end}')
 reach() { # POD TARGET: $got is the name of the node that answered; other pods ask at the same time, so more than once
   local status
@@ -32,21 +32,21 @@ reach() { # POD TARGET: $got is the name of the node that answered; other pods a
     case $status in 0) return 0 ;; 7) return 1 ;; esac
     sleep 2
   done
-  echo "The API did not let a command run in pod $1, so that the pod network was not tried" >&2
+  echo "kubectl exec failed for pod $1, so the pod network was not tested" >&2
   exit 1
 }
 pairs=0
 while read -r pod _ node; do
   while read -r _ address other; do
     [ "$other" != "$node" ] || continue
-    reach "$pod" "$address" || { echo "A pod on $node does not reach the pod on $other ($address)" >&2; exit 1; }
-    [ "$got" = "$other" ] || { echo "A pod on $node asked $address on $other, but $got answered" >&2; exit 1; }
+    reach "$pod" "$address" || { echo "A pod on $node cannot reach the pod on $other ($address)" >&2; exit 1; }
+    [ "$got" = "$other" ] || { echo "A pod on $node connected to $address on $other, but the response came from $got" >&2; exit 1; }
     echo "pod on $node -> pod on $other ($address)"
     pairs=$((pairs + 1))
   done <<< "$pods"
-  reach "$pod" "$service" || { echo "A pod on $node does not reach the Service $service" >&2; exit 1; }
+  reach "$pod" "$service" || { echo "A pod on $node cannot reach the Service $service" >&2; exit 1; }
   echo "pod on $node -> Service $service ($got)"
 done <<< "$pods"
-[ "$(printf '%s\n' "$pods" | wc -l)" -ge "$count" ] || { echo 'There was not a probe on every node' >&2; exit 1; }
+[ "$(printf '%s\n' "$pods" | wc -l)" -ge "$count" ] || { echo 'Some nodes had no test pod' >&2; exit 1; }
 kubectl -n kube-system create configmap slipway-network-verified --from-literal=nodes="$(nodes_key)" --from-literal=pairs="$pairs" --dry-run=client -o yaml | kubectl apply -f - >/dev/null
 remove false

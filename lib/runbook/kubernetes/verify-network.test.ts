@@ -24,9 +24,9 @@ test('a connection to the API that breaks once is made again', () => {
 });
 
 test('the pod network is blamed only for what the pod itself says', () => {
-  expect(prove('exit 7')).toMatchObject({ exitCode: 1, said: expect.stringContaining('does not reach the Service') });
+  expect(prove('exit 7')).toMatchObject({ exitCode: 1, said: expect.stringContaining('cannot reach the Service') });
   const { exitCode, said } = prove('exit 1');
   expect(exitCode).toBe(1);
-  expect(said).toContain('The API did not let a command run');
-  expect(said).not.toContain('does not reach');
+  expect(said).toContain('kubectl exec failed for pod');
+  expect(said).not.toContain('cannot reach');
 });

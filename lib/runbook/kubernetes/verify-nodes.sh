@@ -13,7 +13,7 @@ proved() {
   for name in $namespaces; do
     # a pod that ended (of a Job, or evicted) is never Ready again; metrics-server has a proof of its own
     pods=$(kubectl -n "$name" get pods -l 'k8s-app!=metrics-server' --field-selector 'status.phase!=Succeeded,status.phase!=Failed' -o 'jsonpath={range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
-    [ -n "$pods" ] || { echo "no pod in $name"; return 1; }
+    [ -n "$pods" ] || { echo "no pods found in namespace $name"; return 1; }
     pods=$(printf '%s\n' "$pods" | grep -v '=True$' | paste -sd' ' || true)
     [ -z "$pods" ] || { echo "not Ready: $pods"; return 1; }
   done

@@ -58,7 +58,7 @@ export function verifyEtcd(context: Context): Step {
     'verify-etcd',
     first,
     after('etcd-joined'),
-    'the votes of all etcd members',
+    'all etcd members to be voting members',
     120,
     scriptFile('lib/runbook/kubernetes/verify-etcd.sh', { addresses, member_count: hosts.length }),
   );
@@ -71,7 +71,7 @@ export function verifyApi(context: Context, host: Target): Step {
     'verify-api',
     host,
     after(`joined/${host.name}`, ...(context.vip ? (['api-address-ready'] as const) : [])),
-    'the API',
+    'the API server',
     60,
     `${apiReady}
 proved() { api_ready ${quote(`${address}:${port}`)}; }`,
@@ -142,10 +142,10 @@ wanted=$(nodes_key 2>/dev/null) || exit 1
       count: context.hosts.length,
     }),
     verify: `${key}
-[ "$(proved_for)" = "$(nodes_key)" ] || { echo 'The pod network is not proved for these nodes' >&2; exit 1; }
+[ "$(proved_for)" = "$(nodes_key)" ] || { echo 'The pod network has not been verified for the current nodes' >&2; exit 1; }
 phase=$(kubectl get namespace ${namespace} --ignore-not-found -o 'jsonpath={.status.phase}')
-[ "\${phase:-gone}" != Active ] || { echo 'Namespace ${namespace} is still there' >&2; exit 1; }
-echo 'Pods reach each other on all nodes, and a Service by name'`,
+[ "\${phase:-gone}" != Active ] || { echo 'Namespace ${namespace} still exists' >&2; exit 1; }
+echo 'Pods on all nodes can reach each other, and can reach a Service by its DNS name'`,
     deadlineSeconds: { act: 400 },
     estimateSeconds: 10,
   });

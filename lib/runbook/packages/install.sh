@@ -21,14 +21,14 @@ install_missing() {
     rm "$unfinished"
   fi
   find_missing
-  [ ${#missing[@]} -gt 0 ] || { echo 'Nothing is missing'; return 0; }
+  [ ${#missing[@]} -gt 0 ] || { echo 'All required packages are installed'; return 0; }
   echo "Installing ${missing[*]}"
   refuse_harm "${missing[@]}" || return
   ! sshd_starts 2> /dev/null || sshd_started=yes
   touch "$unfinished"
   if ! install_packages "${missing[@]}"; then
     [ -n "$(half_installed)" ] || { rm "$unfinished"; return 1; }
-    echo "These packages are left unconfigured: $(half_installed | xargs). Remove the cause above, then retry" >&2
+    echo "These packages are left unconfigured: $(half_installed | xargs). Fix the error above, then retry" >&2
     return $refused
   fi
   [ $sshd_started = no ] || sshd_starts || { echo 'sshd no longer starts. Upgrade OpenSSH from a session that is still open, or from the host console' >&2; return $refused; }
@@ -43,12 +43,12 @@ from_own_repositories() {
   [ $status = 1 ] || return $status
   touch "$failed_mark"
   echo "This host's own repositories don't give: ${missing[*]}" >&2
-  echo 'Repair them and retry, or run the preflight again and install anew: then Slipway brings the packages.' >&2
+  echo 'Fix the repositories and retry, or run preflight again and start a new install so that Slipway supplies the packages.' >&2
   return 1
 }
 install_tools() {
   find_missing
-  [ ${#missing[@]} -gt 0 ] || [ -e "$unfinished" ] || { echo 'Nothing is missing'; return 0; }
+  [ ${#missing[@]} -gt 0 ] || [ -e "$unfinished" ] || { echo 'All required packages are installed'; return 0; }
   mkdir -p $repository
   # Two steps may install on one host at the same time. Daemons that a package starts must not inherit the lock.
   exec 9> $repository/lock

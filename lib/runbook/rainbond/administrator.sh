@@ -14,17 +14,17 @@ record_accounts() { kubectl -n rbd-system create configmap slipway-rainbond-acco
 accounts_settled() {
   local state has_accounts
   state=$(accounts_state) || return 2
-  [ -n "$state" ] || { echo "The administrator of Rainbond's console isn't set up"; return 1; }
+  [ -n "$state" ] || { echo "The Rainbond console administrator is not set up"; return 1; }
   has_accounts=$(console_setting is_user_register value) || return 2
-  [ "$has_accounts" = true ] || { echo "Rainbond's console has no account"; return 1; }
+  [ "$has_accounts" = true ] || { echo "The Rainbond console has no accounts"; return 1; }
 }
 
 report_accounts() {
   local state open
   state=$(accounts_state)
   open=$(console_setting is_regist enable)
-  if [ "$state" = created ]; then echo "Slipway created the administrator $administrator"; else echo "Rainbond's console already had accounts. Slipway didn't change them"; fi
-  if [ "$open" = false ]; then echo 'Registration is closed'; else echo "Warning: registration is open. An administrator can close it in the settings of Rainbond's console"; fi
+  if [ "$state" = created ]; then echo "Slipway created the administrator $administrator"; else echo "The Rainbond console already had accounts. Slipway didn't change them"; fi
+  if [ "$open" = false ]; then echo 'Registration is closed'; else echo "Warning: registration is open. An administrator can close it in the Rainbond console settings"; fi
 }
 
 # The console registers in several transactions, and calls the region in between. After an error the account exists without an enterprise, and

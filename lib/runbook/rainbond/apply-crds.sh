@@ -8,7 +8,7 @@ separate_documents() {
 /^(apiVersion|kind):/ { if ($1 in seen) { print "---"; delete seen } seen[$1] = 1 }
 { print }'
 }
-echo 'Custom resource definitions'
+echo 'Applying custom resource definitions'
 crds=/var/lib/slipway/helm/crds
 rm -rf "$crds"
 mkdir -p "$crds/own" "$crds/missing"
@@ -21,7 +21,7 @@ for crd in "$crds"/*.yaml; do
   case $name in
     '') ;;
     *.rainbond.io) mv "$crd" "$crds/own" ;;
-    *) if grep -qxF "$name" <<< "$foreign"; then echo "$name is there already and stays as it is"; else mv "$crd" "$crds/missing"; fi ;;
+    *) if grep -qxF "$name" <<< "$foreign"; then echo "$name already exists and is left unchanged"; else mv "$crd" "$crds/missing"; fi ;;
   esac
 done
 . lib/runbook/apply-long.sh

@@ -12,15 +12,15 @@ fail() { # WHAT HELM SAID
   printf '%s\n' "$1" >&2
   local host=$chart_host
   case $1 in
-    *proxyconnect*) complain proxy 'the proxy of this host (/etc/environment) does not let helm through' ;;
-    *'no such host'* | *'server misbehaving'* | *'name resolution'*) complain name "the name $host is not found by the DNS of this host" ;;
-    *'connection refused'*) complain refused "$host refuses the connection: nothing listens there, or a firewall rejects it" ;;
-    *'HTTP response to HTTPS client'* | *'not look like a TLS handshake'*) complain plain "$host speaks http, and the plan says TLS" ;;
-    *x509:*) complain tls "the certificate of $host is not trusted by this host: give its CA in the plan, or mend the certificate" ;;
-    *'i/o timeout'* | *'deadline exceeded'* | *'handshake timeout'* | *Client.Timeout* | *'no route to host'* | *'network is unreachable'* | *'timed out'*) complain timeout "$host does not answer" ;;
-    *401*nauthorized*) complain login "$host asks for a user and a password, or does not take those of the plan (401)" ;;
-    *403*orbidden* | *denied*) complain forbidden "$host does not give it to the user of the plan (403)" ;;
-    *404* | *'not found'* | *'not a valid chart repository'*) complain absent 'there is nothing of that kind (404)' ;;
-    *) complain other 'helm failed with what stands above' ;;
+    *proxyconnect*) complain proxy 'helm cannot connect through the proxy configured on this host (/etc/environment)' ;;
+    *'no such host'* | *'server misbehaving'* | *'name resolution'*) complain name "this host cannot resolve $host" ;;
+    *'connection refused'*) complain refused "$host refused the connection: nothing is listening on the port, or a firewall rejects it" ;;
+    *'HTTP response to HTTPS client'* | *'not look like a TLS handshake'*) complain plain "$host serves plain HTTP, but the plan specifies TLS" ;;
+    *x509:*) complain tls "this host does not trust the certificate of $host: add its CA to the plan, or fix the certificate" ;;
+    *'i/o timeout'* | *'deadline exceeded'* | *'handshake timeout'* | *Client.Timeout* | *'no route to host'* | *'network is unreachable'* | *'timed out'*) complain timeout "$host is not responding" ;;
+    *401*nauthorized*) complain login "$host requires a username and password, or rejected those in the plan (401)" ;;
+    *403*orbidden* | *denied*) complain forbidden "$host denied access to the user in the plan (403)" ;;
+    *404* | *'not found'* | *'not a valid chart repository'*) complain absent 'repository or chart not found (404)' ;;
+    *) complain other 'helm failed; see its output above' ;;
   esac
 }

@@ -12,7 +12,7 @@ work=$chart_folder/new
 rm -rf -- "$work"
 mkdir -p "$work/new" "$work/cache" /var/lib/slipway/stamps
 chmod 0700 "$chart_folder"
-echo "Chart $chart_title"
+echo "Downloading chart $chart_title"
 pull_chart
 chart=$(find "$work/new" -type f -name '*.tgz' -print -quit)
 [ -n "$chart" ] || fail "$said"

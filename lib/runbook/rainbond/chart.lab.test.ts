@@ -61,7 +61,7 @@ test('a version that is not in the index is told with the newest that are', asyn
   const { code, out } = await host.run(chartStep(url, { version: '6.10.0' }), 'act');
   expect(code).toBe(1);
   expect(out).toContain(
-    `Chart repository (version) ${url}: no rainbond 6.10.0 in its index; the newest there: 6.9.3 6.9.2 6.9.1 6.9.0 6.8.1`,
+    `Chart repository (version) ${url}: rainbond 6.10.0 not found in the index; newest versions: 6.9.3 6.9.2 6.9.1 6.9.0 6.8.1`,
   );
 });
 
@@ -69,7 +69,7 @@ test('a repository of other charts is told with what it has', async () => {
   const other = new ChartRepositoryServer('nginx', ['1.0.0', '2.0.0']);
   const { out } = await host.run(chartStep(await other.start()), 'act');
   other.stop();
-  expect(out).toMatch(/\(chart\) .*: no chart rainbond in its index; charts there: nginx\n/);
+  expect(out).toMatch(/\(chart\) .*: chart rainbond not found in the index; available charts: nginx\n/);
 });
 
 test('a login reaches the repository and no command line, log or lasting file', async () => {

@@ -46,7 +46,7 @@ test('helm is asked for exactly the plan’s version, and its password is on no 
   helm({ index: true }, ['6.9.4', '6.9.3']);
   const step = chartStep(mirror, { user: 'robot' });
   const { code, out } = await host.run(step, 'act', 's3cret!');
-  expect(out).toMatch(/^Chart rainbond 6\.9\.3 from https:\/\/mirror\.corp\.example\/charts$/m);
+  expect(out).toMatch(/^Downloading chart rainbond 6\.9\.3 from https:\/\/mirror\.corp\.example\/charts$/m);
   expect(code).toBe(0);
   const argv = readFileSync(join(folder, 'argv'), 'utf8');
   expect(argv).toMatch(/^pull slipway\/rainbond --version 6\.9\.3 /m);
@@ -69,13 +69,13 @@ test('a chart on the host is checked, without a request', async () => {
   expect((await host.run(chartStep('https://other.corp.example'), 'observe')).code).toBe(1);
   writeFileSync(join(host.folder, 'lib/charts/rainbond-6.9.3.tgz'), 'changed');
   expect((await host.run(step, 'observe')).code).toBe(1);
-  expect((await host.run(step, 'verify')).out).toContain('was changed');
+  expect((await host.run(step, 'verify')).out).toContain('was modified');
 });
 
 test('an archive that is another chart than its name says is not taken', async () => {
   helm({ index: true }, ['6.9.3'], '6.0.0');
   const { code, out } = await host.run(chartStep(mirror), 'act');
-  expect(out).toContain('is rainbond 6.0.0, needed rainbond 6.9.3');
+  expect(out).toContain('is rainbond 6.0.0, expected rainbond 6.9.3');
   expect(code).toBe(1);
   expect(host.chart()).toBeNull();
 });
@@ -104,14 +104,14 @@ test('a version that is not there is told with the newest five', async () => {
   helm({ index: true }, ['6.9.9', '6.9.8', '6.9.7', '6.9.6', '6.9.5', '6.9.4']);
   const { out } = await host.run(chartStep(mirror), 'act');
   expect(out).toContain(
-    `(version) ${mirror}: no rainbond 6.9.3 in its index; the newest there: 6.9.9 6.9.8 6.9.7 6.9.6 6.9.5\n`,
+    `(version) ${mirror}: rainbond 6.9.3 not found in the index; newest versions: 6.9.9 6.9.8 6.9.7 6.9.6 6.9.5\n`,
   );
 });
 
 test('without a helm it says where one could come from', async () => {
   const step = chartStep(mirror);
   const nowhere = { ...step, act: step.act.replace('command -v helm', 'command -v no-such-helm') };
-  expect((await host.run(nowhere, 'act')).out).toContain('Found no helm: neither on this host nor in a bundle');
+  expect((await host.run(nowhere, 'act')).out).toContain('helm not found on this host or in a bundle');
 });
 
 test('the chart is there before helm installs it, and its login is a secret of the runbook', () => {

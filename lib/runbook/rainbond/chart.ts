@@ -52,7 +52,7 @@ function accessFiles({ protocol, url, user, credential, ca }: ChartRepository): 
 const isChart = ({ name, version }: ChartRepository) => `chart_is() { # FILE
   local found
   found=$(tar -xzO -f "$1" ${quote(`${name}/Chart.yaml`)} 2>/dev/null | awk '/^(name|version):/ { gsub(/["\\047\\r]/, "", $2); at[$1] = $2 } END { print at["name:"], at["version:"] }') || found=
-  [ "$found" = ${quote(`${name} ${version}`)} ] || { echo "$1 is \${found:-no chart}, needed ${name} ${version}"; return 1; }
+  [ "$found" = ${quote(`${name} ${version}`)} ] || { echo "$1 is \${found:-not a chart}, expected ${name} ${version}"; return 1; }
 }`;
 
 /**
@@ -71,8 +71,8 @@ function pullFromIndex({ name, version }: ChartRepository): string {
 listed=$("$helm" search repo slipway/ --versions --devel ${options})
 have=$(awk '$1 == "slipway/${name}" { print $2 }' <<< "$listed")
 newest=$(awk 'NR <= 5' <<< "$have" | paste -sd ' ')
-[ -n "$have" ] || complain chart "no chart ${name} in its index; charts there: $(awk '$1 ~ "^slipway/" && !seen[$1]++ { sub("slipway/", "", $1); print $1 }' <<< "$listed" | awk 'NR <= 5' | paste -sd ' ')"
-grep -qxF -- ${quote(version)} <<< "$have" || complain version "no ${name} ${version} in its index; the newest there: $newest"
+[ -n "$have" ] || complain chart "chart ${name} not found in the index; available charts: $(awk '$1 ~ "^slipway/" && !seen[$1]++ { sub("slipway/", "", $1); print $1 }' <<< "$listed" | awk 'NR <= 5' | paste -sd ' ')"
+grep -qxF -- ${quote(version)} <<< "$have" || complain version "${name} ${version} not found in the index; newest versions: $newest"
 said=$(timeout ${patienceSeconds} "$helm" pull slipway/${name} --version ${quote(version)} --destination "$work/new" ${options} 2>&1) || fail "$said$(late $?)"`;
 }
 
@@ -98,9 +98,9 @@ export function rainbondChart(target: RainbondTarget): Step | null {
   const pull = source.protocol === 'http' ? pullFromIndex(source) : pullFromRegistry(source);
   const pulled = `pulled() {
   local sum
-  [ -f ${path} ] || { echo '${path} is not there'; return 1; }
+  [ -f ${path} ] || { echo '${path} not found'; return 1; }
   sum=$(sha256sum < ${path} | cut -c1-64)
-  [ "$(cat ${stampPath(action)} 2>/dev/null)" = "${origin} $sum" ] || { echo '${path} is of another repository, or was changed'; return 1; }
+  [ "$(cat ${stampPath(action)} 2>/dev/null)" = "${origin} $sum" ] || { echo '${path} came from another repository or was modified'; return 1; }
 }`;
   return step({
     action,

@@ -29,7 +29,7 @@ spec:
   const there = `there() {
   local name
   for name in ${names}; do
-    [ -n "$(kubectl -n ${namespace} get persistentvolumeclaims "$name" --ignore-not-found -o name)" ] || { echo "claim ${namespace}/$name is not there"; return 1; }
+    [ -n "$(kubectl -n ${namespace} get persistentvolumeclaims "$name" --ignore-not-found -o name)" ] || { echo "PersistentVolumeClaim ${namespace}/$name not found"; return 1; }
   done
 }`;
   return clusterStep(target, {
@@ -44,7 +44,7 @@ said=$(kubectl create -f ${path} 2>&1) || grep -v AlreadyExists <<< "$said" >&2 
 kubectl -n ${namespace} get persistentvolumeclaims ${names}`,
     verify: `${there}
 there || exit 1
-echo 'Claims are there: ${names}'`,
+echo 'PersistentVolumeClaims exist: ${names}'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });

@@ -26,7 +26,7 @@ test('a node of an existing cluster without kubectl is told so, with what to do'
     spawnSync(bash, ['-c', `set -Eeuo pipefail\n${script}`], { env: { ...process.env, PATH }, encoding: 'utf8' });
   const { status, stderr } = run(act('secret'), empty);
   expect(status).toBe(1);
-  expect(stderr).toMatch(/^Found no kubectl on this host.*\/usr\/local\/bin/);
+  expect(stderr).toMatch(/^kubectl not found on this host.*\/usr\/local\/bin/);
   // One that is there is asked, with the cluster's own kubeconfig.
   mkdirSync(path.join(empty, 'bin'));
   const double = `#!${bash}\necho "$1 with $KUBECONFIG"\n`;

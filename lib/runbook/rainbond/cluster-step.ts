@@ -26,7 +26,7 @@ export KUBECONFIG=$slipway_kubeconfig
 
 /** bash: kubectl of a cluster that Slipway didn't make: RKE2 keeps its own where no PATH leads (RKE2 docs, "Cluster Access"). */
 const findKubectl = `export PATH=$PATH:/var/lib/rancher/rke2/bin
-command -v kubectl >/dev/null || { echo 'Found no kubectl on this host, neither in PATH nor in /var/lib/rancher/rke2/bin: put one into /usr/local/bin, or choose another host for helm' >&2; exit 1; }
+command -v kubectl >/dev/null || { echo 'kubectl not found on this host, in PATH or in /var/lib/rancher/rke2/bin. Install it in /usr/local/bin, or choose another host to run helm' >&2; exit 1; }
 `;
 
 /**

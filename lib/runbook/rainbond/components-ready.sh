@@ -15,11 +15,11 @@ replaced() { # NAME of each deployment whose pods aren't all of its newest templ
 }
 components_ready() {
   local all pods name wanted have ready pods_ready old missing='' idle=" $idle_components "
-  pods=$(ready_pods) || { echo 'The API does not answer'; return 1; }
-  old=$(replaced) || { echo 'The API does not answer'; return 1; }
-  all=$(components) || { echo 'The API does not answer, or knows no RbdComponent'; return 1; }
+  pods=$(ready_pods) || { echo 'The API server is not responding'; return 1; }
+  old=$(replaced) || { echo 'The API server is not responding'; return 1; }
+  all=$(components) || { echo 'The API server is not responding, or the RbdComponent CRD is missing'; return 1; }
   for name in $needed_components; do
-    case $'\n'$all in *$'\n'"$name "*) ;; *) missing="$missing $name (not there yet)" ;; esac
+    case $'\n'$all in *$'\n'"$name "*) ;; *) missing="$missing $name (not created yet)" ;; esac
   done
   while read -r name wanted have ready; do
     [ -n "$name" ] || continue

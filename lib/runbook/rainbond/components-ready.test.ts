@@ -69,7 +69,7 @@ describe.skipIf(!hasKubectl)('components_ready', () => {
     podsOf('rbd-api-a', 'minio-0');
     const { code, out } = await ready();
     expect(code).toBe(1);
-    expect(out.trim()).toBe('not Ready: rbd-mq (not there yet) rbd-api (1 of 2) minio (1 of 1) rbd-db (0 of 1)');
+    expect(out.trim()).toBe('not Ready: rbd-mq (not created yet) rbd-api (1 of 2) minio (1 of 1) rbd-db (0 of 1)');
   });
 
   test('a status of before counts for nothing when pods are not ready now', async () => {

@@ -32,7 +32,7 @@ suffix_set >/dev/null 2>&1 || exit 1`,
     act: `kubectl -n ${namespace} patch rainbondclusters.rainbond.io rainbondcluster --type merge -p '{"spec":{"suffixHTTPHost":"${target.domainSuffix}"}}'`,
     verify: `${set}
 suffix_set || exit 1
-echo 'Applications are found below ${target.domainSuffix}'`,
+echo 'The application domain is ${target.domainSuffix}'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });
@@ -61,7 +61,7 @@ ${waitFor}
 conditions() { kubectl -n ${namespace} get rainbondclusters.rainbond.io rainbondcluster -o 'go-template={{with .status}}{{range .conditions}}{{if ne .status "True"}}{{.type}}: {{.status}}{{with .message}} ({{.}}){{end}}{{"\\n"}}{{end}}{{end}}{{end}}'; }
 pods() { kubectl -n ${namespace} get pods --no-headers | awk '$3 != "Running" && $3 != "Completed"'; }
 ${wait}if ! wait_for ${seconds} 'Rainbond' ${signsIn ? 'ready_with_login' : 'components_ready'}; then
-  { echo 'Conditions of RainbondCluster that are not True:'; conditions; echo 'Pods that do not run:'; pods; } >&2 || true
+  { echo 'RainbondCluster conditions that are not True:'; conditions; echo 'Pods that are not running:'; pods; } >&2 || true
   exit 1
 fi
 components`,

@@ -14,8 +14,8 @@ console() { # METHOD PATH [BODY [TYPE]]
   # some errors come with status 200
   code=$(json_field code <<< "$json")
   if [ "$status:$code" = 200:200 ]; then printf '%s\n' "$json"; return; fi
-  [ -n "$status" ] || { echo "Rainbond's console at $console_url doesn't answer" >&2; return 2; }
-  echo "Rainbond's console answers $status to $1 /console/${2%%\?*}: $(json_field msg <<< "$json") $(json_field msg_show <<< "$json" | sed "s/Traceback.*//")" >&2
+  [ -n "$status" ] || { echo "The Rainbond console at $console_url is not responding" >&2; return 2; }
+  echo "The Rainbond console returned $status for $1 /console/${2%%\?*}: $(json_field msg <<< "$json") $(json_field msg_show <<< "$json" | sed "s/Traceback.*//")" >&2
   case $status in 409 | 429) return 2 ;; 4??) return 1 ;; *) return 2 ;; esac
 }
 # Repeats a request while the console is unavailable, as during a MySQL failover. Only for requests that are safe to repeat.
@@ -33,10 +33,10 @@ console_login() { # USER PASSWORD-FILE
   token=''
   answer=$(console_patiently POST users/login "nick_name=$1&password=$(cat "$2")" application/x-www-form-urlencoded) || return
   token=$(json_field token <<< "$answer")
-  [ -n "$token" ] || { echo "Rainbond's console accepted the login but sent no token" >&2; return 2; }
+  [ -n "$token" ] || { echo "The Rainbond console accepted the login but sent no token" >&2; return 2; }
 }
 console_setting() { # NAME FIELD
   local answer
   answer=$(console_patiently GET config/info) || return 2
-  grep -oE "\"$1\": *\{[^{}]*\}" <<< "$answer" | json_field "$2" || { echo "Rainbond's console has no setting $1" >&2; return 2; }
+  grep -oE "\"$1\": *\{[^{}]*\}" <<< "$answer" | json_field "$2" || { echo "The Rainbond console has no setting $1" >&2; return 2; }
 }

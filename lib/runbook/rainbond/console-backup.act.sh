@@ -10,8 +10,8 @@ old_runs >&2
 umask 077
 mkdir -p "$folder"
 name=$(in_old <<< "$make_backup" | sed -n 's/^.*backup \(rainbond-console-backup-data-[0-9]*\.tar\.gz\)$/\1/p')
-[ -n "$name" ] || { echo 'The console made no backup' >&2; exit 1; }
+[ -n "$name" ] || { echo 'The Rainbond console did not create a backup' >&2; exit 1; }
 docker cp "$container:/app/data/backups/$name" "$backup"
 in_old <<< "$count_rows" | grep -o 'rows [a-z_]* [0-9]*$' | sort > "$folder"/rows
-echo "Backup $name, $(stat -c %s "$backup") bytes"
+echo "Created backup $name, $(stat -c %s "$backup") bytes"
 cat "$folder"/rows

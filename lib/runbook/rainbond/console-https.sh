@@ -16,10 +16,10 @@ served_over_https() {
   shown=$(timeout 8 openssl s_client -connect "$entry" -servername "$domain" < /dev/null 2> /dev/null | tr -d '\000') || true
   [ "$(fingerprint <<< "$shown")" = "$wanted" ] || { echo "$entry doesn't present the plan's certificate for $domain"; return 1; }
   status=$(status_at "$entry")
-  [ "$status" = 200 ] || { echo "https://$domain/ at $entry answers ${status:-nothing}"; return 1; }
-  echo "https://$domain/ answers at $entry with the plan's certificate"
+  [ "$status" = 200 ] || { echo "https://$domain/ at $entry returned ${status:-no response}"; return 1; }
+  echo "https://$domain/ is served at $entry with the plan's certificate"
   [ -n "$refused_at" ] || return 0
   status=$(status_at "$refused_at")
-  [ "$status" = 403 ] || { echo "https://$domain/ answers ${status:-nothing} to a client outside the admin networks, expected 403"; return 1; }
-  echo 'A client outside the admin networks is refused'
+  [ "$status" = 403 ] || { echo "https://$domain/ returned ${status:-no response} to a client outside the admin networks, expected 403"; return 1; }
+  echo 'Clients outside the admin networks are denied access'
 }

@@ -69,7 +69,7 @@ function withoutHttps(target: RainbondTarget, needs: string[]): Step {
     act: `kubectl -n ${namespace} delete --ignore-not-found apisixroutes.apisix.apache.org/${name} apisixtlses.apisix.apache.org/${name}
 kubectl -n ${namespace} delete secret ${name}`,
     verify: `${gone}
-echo "The plan has no domain for Rainbond's console: it is served on port 7070 only"`,
+echo "The plan has no domain for the Rainbond console: it is served on port 7070 only"`,
     estimateSeconds: 1,
   });
 }
@@ -110,7 +110,7 @@ case $(openssl x509 -noout -checkhost ${tls.domain} -in ${certificate.path} || t
   *) echo "The plan's certificate isn't valid for ${tls.domain}. Choose another certificate or domain in the plan" >&2; exit 1 ;;
 esac
 kubectl apply --server-side --force-conflicts -f ${manifest.path}
-wait_for 120 "Rainbond's console over HTTPS" served_over_https
+wait_for 120 "the Rainbond console over HTTPS" served_over_https
 kubectl -n ${namespace} annotate --overwrite secret ${name} slipway.io/input=${input} >/dev/null`,
     verify: `${functions}
 ${stillHolds('served_over_https')}`,

@@ -4,12 +4,12 @@
 . lib/runbook/rainbond/console-replicas.sh
 . lib/runbook/wait-for.sh
 kubectl -n rbd-system patch rbdcomponents.rainbond.io rbd-app-ui --type merge -p '{"spec":{"replicas":'"$wanted_replicas"'}}'
-wait_for 600 'the replicas of the console' all_ready
+wait_for 600 'the console replicas' all_ready
 for try in 1 2 3; do
   said=$(spread) && break
-  echo "$said; making one of them again (try $try)"
+  echo "$said; recreating one pod (attempt $try)"
   kubectl -n rbd-system delete pod "$(pods | awk '{ name = $1 } END { print name }')" --wait=false
   sleep 5
-  wait_for 300 'the replicas of the console' all_ready
+  wait_for 300 'the console replicas' all_ready
 done
 spread

@@ -10,17 +10,17 @@ pods() { # NAME NODE READY of those that are not on their way out
 raised() {
   local have
   have=$(replicas) || return 1
-  [ "$have" = "$wanted_replicas" ] || { echo "RbdComponent rbd-app-ui wants $have replicas"; return 1; }
+  [ "$have" = "$wanted_replicas" ] || { echo "RbdComponent rbd-app-ui specifies $have replicas, expected $wanted_replicas"; return 1; }
 }
 all_ready() {
   local have
   raised || return 1
   have=$(pods | grep -c ' True$') || true
-  [ "$have" -ge "$wanted_replicas" ] || { echo "$have of $wanted_replicas replicas of the console are ready"; return 1; }
+  [ "$have" -ge "$wanted_replicas" ] || { echo "$have of $wanted_replicas console replicas are ready"; return 1; }
 }
 spread() {
   local hosts
   all_ready || return 1
   hosts=$(pods | awk '$3 == "True" { print $2 }' | sort -u | wc -l)
-  [ "$hosts" -ge "$wanted_hosts" ] || { echo "all replicas of the console are on $(pods | awk '{ print $2; exit }')"; return 1; }
+  [ "$hosts" -ge "$wanted_hosts" ] || { echo "all console replicas are on $(pods | awk '{ print $2; exit }')"; return 1; }
 }

@@ -92,10 +92,10 @@ async function gateway(status: number, { pem, privateKey } = planned): Promise<s
 }
 
 test.each([
-  ['as planned', 200, 403, planned, 0, 'outside the admin networks is refused'],
+  ['as planned', 200, 403, planned, 0, 'outside the admin networks are denied access'],
   ['with an earlier certificate', 200, 403, testCertificate(), 1, "doesn't present the plan's certificate"],
-  ['without the route', 404, 403, planned, 1, 'answers 404'],
-  ['open to everyone', 200, 200, planned, 1, 'answers 200 to a client outside'],
+  ['without the route', 404, 403, planned, 1, 'returned 404'],
+  ['open to everyone', 200, 200, planned, 1, 'returned 200 to a client outside'],
 ])('the HTTPS check of a gateway %s', async (_title, inside, outside, shown, code, says) => {
   const parameters = {
     domain: 'console.example',

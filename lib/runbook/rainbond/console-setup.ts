@@ -36,9 +36,9 @@ function registerRegion(target: RainbondTarget): Step {
 region_registered >/dev/null 2>&1 || exit 1`,
     act: `${functions}
 ${waitFor}
-before=$(region_registered) || { echo "$before"; wait_for 120 "the database of Rainbond's console" register_region; }
+before=$(region_registered) || { echo "$before"; wait_for 120 "the Rainbond console database" register_region; }
 record_region || {
-  [ $? != 3 ] || echo "The console's database has other clusters, but not this one. Add it in Rainbond's console with the region-config from Slipway's cluster page, then retry" >&2
+  [ $? != 3 ] || echo "The Rainbond console database has other clusters, but not this one. Add it in the Rainbond console with the region-config from Slipway's cluster page, then retry" >&2
   exit 1
 }`,
     verify: `${functions}
@@ -65,7 +65,7 @@ function createAdministrator(target: RainbondTarget, needs: string[]): Step {
 accounts_settled >/dev/null 2>&1 || exit 1`,
     act: `${functions}
 ${waitFor}
-wait_for 180 "the administrator of Rainbond's console" set_up_accounts ${password.path}`,
+wait_for 180 "the Rainbond console administrator account" set_up_accounts ${password.path}`,
     verify: `${functions}
 accounts_settled || exit 1
 report_accounts`,

@@ -38,7 +38,7 @@ spread || exit 1
 # an operator that sets it back does so within a reconcile
 sleep 20
 spread || exit 1
-echo '${replicas} replicas of the console on ${hosts === 1 ? 'the host of their volume' : `at least ${hosts} hosts`}, and they stay'`,
+echo '${replicas} console replicas are running on ${hosts === 1 ? 'the host that has their volume' : `at least ${hosts} hosts`}, and the replica count is stable'`,
     deadlineSeconds: { act: 1800, verify: 300 },
     estimateSeconds: 60,
   });

@@ -48,8 +48,8 @@ kubectl() {
   try {
     const said = execFileSync('bash', ['-c', `set -Eeuo pipefail\n${stubs}\n${script}`], { encoding: 'utf8' });
     expect(said.trim().split(/ *\n/)).toEqual([
-      'Custom resource definitions',
-      'b.monitoring.coreos.com is there already and stays as it is',
+      'Applying custom resource definitions',
+      'b.monitoring.coreos.com already exists and is left unchanged',
       'applied name: a.rainbond.io',
       'applied slipway.io/made-for-rainbond:true name:c.apisix.apache.org slipway.io/made-for-rainbond:true name:d.apisix.apache.org',
     ]);

@@ -35,7 +35,7 @@ create_application() { # ARCHITECTURE
   id=$(json_field group_id <<< "$answer")
   answer=$(team POST apps/docker_run "{\"group_id\":$id,\"image_type\":\"docker_image\",\"docker_cmd\":\"$image:$1\",\"service_cname\":\"server\",\"k8s_component_name\":\"server\",\"arch\":\"$1\"}") || return 1
   alias=$(json_field service_alias <<< "$answer")
-  [[ $alias =~ ^[a-z0-9]+$ ]] || { echo "Rainbond's console named no component"; return 1; }
+  [[ $alias =~ ^[a-z0-9]+$ ]] || { echo "The Rainbond console returned no component alias"; return 1; }
   echo "$alias" > component-alias
   {
     team PUT "apps/$alias/buildsource" "{\"service_source\":\"docker_run\",\"image\":\"$image:$1\",\"cmd\":\"\",\"arch\":\"$1\"}" &&
@@ -61,7 +61,7 @@ stores_word() { # HOST WORD
     answer=$(http_request "$method" "http://$1/$2" '' text/plain 0 "${entry_url#http://}" < /dev/null)
     [ "$(http_body <<< "$answer")" = "$2" ] && continue
     answer=${answer%%$'\n'*}
-    echo "$method http://$1/ at $entry_url doesn't return the stored data: ${answer:-no answer}"
+    echo "$method http://$1/ at $entry_url doesn't return the stored data: ${answer:-no response}"
     return 1
   done
 }
@@ -70,38 +70,38 @@ volume_has_class() { # ALIAS
   local found
   found=$(kubectl -n default get persistentvolumeclaims -l "service_alias=$1" -o 'jsonpath={range .items[*]}{.spec.storageClassName} {.status.phase}{end}') || return 1
   [ "$found" = "$storage_class Bound" ] || { echo "The test application's volume should be Bound on StorageClass $storage_class. Found: ${found:-no claim}" >&2; return 1; }
-  echo "Its volume is on StorageClass $storage_class"
+  echo "The test application's volume uses StorageClass $storage_class"
 }
 
 application_gone() { # ALIAS
   local left
   left=$(kubectl -n default get deployments,persistentvolumeclaims -l "service_alias=$1" -o name) || return 1
-  [ -z "$left" ] || { echo "still there: ${left//$'\n'/ }"; return 1; }
+  [ -z "$left" ] || { echo "not deleted yet: ${left//$'\n'/ }"; return 1; }
 }
 
 prove_application() { # ARCHITECTURE
   local alias host
-  wait_for 120 "Rainbond's console to accept the test application" create_application "$1"
+  wait_for 120 "the Rainbond console to accept the test application" create_application "$1"
   alias=$(cat component-alias)
   if ! wait_for 300 'the test application' application_runs "$alias"; then
     echo "If it has no pod, see why the build failed: kubectl -n rbd-system logs -l name=rbd-chaos --tail=50" >&2
     return 1
   fi
   host=$(team GET "apps/$alias/ports" '' console_patiently | json_field domain_name)
-  [[ $host =~ ^[A-Za-z0-9.-]+$ ]] || { echo "Rainbond's console gave the test application no domain" >&2; return 1; }
-  wait_for 120 'the test application at the entry' stores_word "$host" "slipway-$RANDOM$RANDOM"
-  echo "http://$host/ answers at $entry_url, and returns the data written to its volume"
+  [[ $host =~ ^[A-Za-z0-9.-]+$ ]] || { echo "The Rainbond console did not assign a domain to the test application" >&2; return 1; }
+  wait_for 120 'the test application to respond at the entry address' stores_word "$host" "slipway-$RANDOM$RANDOM"
+  echo "http://$host/ responds at $entry_url and returns the data written to its volume"
   volume_has_class "$alias"
-  wait_for 120 'the removal of the test application' remove_application
-  wait_for 180 'the removal of its pod and volume' application_gone "$alias"
-  echo "The test application was deployed and removed through Rainbond's console"
+  wait_for 120 'the test application to be deleted' remove_application
+  wait_for 180 'the test pod and volume to be deleted' application_gone "$alias"
+  echo "The test application was deployed and removed through the Rainbond console"
 }
 
 can_deploy() {
   local result=0
   console_login "$administrator" "$password_file" && team GET groups '' console_patiently > /dev/null || result=$?
   [ "$result" != 2 ] || exit 1
-  [ "$result" = 0 ] || echo "Warning: Slipway can't sign in to the team 'default' of Rainbond's console, so it tests the gateway only, not deploying or volumes"
+  [ "$result" = 0 ] || echo "Warning: Slipway can't sign in to the 'default' team in the Rainbond console, so it tests only the gateway, not deployments or volumes"
   return "$result"
 }
 
@@ -117,6 +117,6 @@ deploy_through_console() {
   make_image "$architecture" '{"Entrypoint":["/server"],"WorkingDir":"/"}'
   # shellcheck disable=SC2034
   registry_login=$(read_registry_login)
-  wait_for 120 "Rainbond's registry" push_image "$repository" "$architecture"
+  wait_for 120 "the Rainbond image registry" push_image "$repository" "$architecture"
   prove_application "$architecture"
 }

@@ -10,7 +10,7 @@ dns_ask() { # SERVER NAME
     printf '%b' "\\x51\\x69\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00$query\\x00\\x00\\x01\\x00\\x01" | dd bs=512 iflag=fullblock >&3 2>/dev/null
     timeout 3 dd bs=4096 count=1 <&3 2>/dev/null | od -An -v -tx1 | tr -d ' \n'
   ) || true
-  [ "${#answer}" -ge 24 ] || { echo "DNS at $1 does not answer" >&2; return 1; }
+  [ "${#answer}" -ge 24 ] || { echo "DNS server $1 is not responding" >&2; return 1; }
   count=$((16#0${answer:12:4})) pos=24
   while length=$((16#0${answer:pos:2})); [ "$length" -gt 0 ]; do pos=$((pos + 2 + 2 * length)); done
   pos=$((pos + 10))

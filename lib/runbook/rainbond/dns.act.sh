@@ -11,13 +11,13 @@
 work=/run/slipway/rainbond-dns
 mkdir -p "$work"
 server=$(cluster_dns)
-before=$(corefile) || { echo 'CoreDNS has no ConfigMap kube-system/coredns: add the names to its configuration by hand, or to the DNS that it asks' >&2; exit 1; }
+before=$(corefile) || { echo 'ConfigMap kube-system/coredns not found. Add the Rainbond domain names manually to the cluster DNS configuration or to its upstream DNS server' >&2; exit 1; }
 blocks=
 if [ -n "$image_host" ] && { grep -q "^# slipway: $image_host ->" <<< "$before" || unknown "$image_host"; }; then
   # the host's own answer, when it has one; nothing is pulled from the other: images are brought to the hosts
   address=$(getent ahostsv4 "$image_host" 2>/dev/null | awk 'NR == 1 { print $1 }') || true
   address=${address:-$inside_address}
-  echo "$image_host does not resolve in the cluster: CoreDNS answers $address"
+  echo "$image_host does not resolve in the cluster: adding a CoreDNS record for $address"
   blocks="$blocks# slipway: $image_host -> $address
 $image_host:53 {
     errors
@@ -28,7 +28,7 @@ $image_host:53 {
 "
 fi
 if [ -n "$domain" ] && { outdated || grep -q "^# slipway: \*\.$domain ->" <<< "$before" || unknown "$probe_name"; }; then
-  echo "*.$domain does not resolve in the cluster: CoreDNS answers $inside_address"
+  echo "*.$domain does not resolve in the cluster: adding a CoreDNS record for $inside_address"
   blocks="$blocks# slipway: *.$domain -> $inside_address
 $domain:53 {
     errors
@@ -52,4 +52,4 @@ if [ "$(cat "$work/Corefile")" != "$before" ]; then
   kubectl -n kube-system rollout status deployment coredns --timeout=120s
 fi
 rm -f -- "$work/Corefile"
-wait_for 120 'the names' names_resolve
+wait_for 120 'DNS names to resolve' names_resolve

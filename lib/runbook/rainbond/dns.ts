@@ -73,8 +73,8 @@ ${current}
 ${scriptFile('lib/runbook/rainbond/dns.act.sh', { image_host: image, domain, probe_name: probe, inside_address: insideAddress(target) })}`,
     verify: `${resolve}
 ${waitFor}
-wait_for 20 'the names' names_resolve
-echo '${asked.join(' and ')} resolve in the cluster'`,
+wait_for 20 'DNS names to resolve' names_resolve
+echo 'Cluster DNS resolves ${asked.join(' and ')}'`,
     deadlineSeconds: { act: 300 },
     estimateSeconds: 10,
   });

@@ -27,7 +27,7 @@ ${scriptFile('lib/runbook/rainbond/entry-ports.sh', { entry, with_console: rainb
 ports_answer >/dev/null 2>&1 || exit 1`,
     act: `${asked}
 ${waitFor}
-wait_for 180 'the entry' ports_answer`,
+wait_for 180 'the entry ports' ports_answer`,
     verify: `${asked}
 ${stillHolds('ports_answer')}`,
     deadlineSeconds: { act: 240 },

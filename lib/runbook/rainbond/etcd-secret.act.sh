@@ -3,7 +3,7 @@
 : "${candidates?one line of CA, certificate and key paths for each}"
 : "${refusal?the error when none is accepted}"
 
-command -v openssl >/dev/null || { echo 'openssl is needed on this host to prove the certificates' >&2; exit 1; }
+command -v openssl >/dev/null || { echo 'openssl is required on this host to verify the etcd certificates' >&2; exit 1; }
 found=
 tried=
 while read -r ca certificate key; do
@@ -13,10 +13,10 @@ while read -r ca certificate key; do
 done <<< "$candidates"
 if [ -z "$found" ]; then
   echo "$refusal" >&2
-  printf '%s' "${tried:-no such files: looked in the places of kubeadm, RKE2, K3s and RKE1
+  printf '%s' "${tried:-no certificate files found in the default locations of kubeadm, RKE2, K3s and RKE1
 }" >&2
   exit 1
 fi
-echo "Every member of etcd takes $certificate"
+echo "All etcd members accept $certificate"
 kubectl -n rbd-system create secret generic rbd-etcd-secret --from-file=ca-file="$ca" --from-file=cert-file="$certificate" --from-file=key-file="$key" --dry-run=client -o yaml |
   kubectl apply --server-side --force-conflicts -f -

@@ -7,7 +7,7 @@ etcd_takes() { # CA CERTIFICATE KEY ENDPOINT
   said=$(printf 'GET /health HTTP/1.1\r\nHost: etcd\r\nConnection: close\r\n\r\n' |
     timeout 8 openssl s_client -connect "$4" -CAfile "$1" -cert "$2" -key "$3" -verify_return_error -quiet 2>&1) || true
   case $said in *'"health":"true"'*) return 0 ;; esac
-  printf 'etcd at %s does not take %s: %s\n' "$4" "$2" "$(printf %s "$said" | tail -n 1)"
+  printf 'etcd at %s does not accept %s: %s\n' "$4" "$2" "$(printf %s "$said" | tail -n 1)"
   return 1
 }
 all_take() { # CA CERTIFICATE KEY
@@ -20,7 +20,7 @@ stored_takes() ( # what the secret holds, proved
   trap 'rm -rf -- "$work"' EXIT
   for key in ca-file cert-file key-file; do
     kubectl -n rbd-system get secret rbd-etcd-secret --ignore-not-found -o "jsonpath={.data.$key}" | base64 -d > "$work/$key"
-    [ -s "$work/$key" ] || { echo "secret rbd-system/rbd-etcd-secret has no $key"; exit 1; }
+    [ -s "$work/$key" ] || { echo "Secret rbd-system/rbd-etcd-secret has no $key"; exit 1; }
   done
   all_take "$work/ca-file" "$work/cert-file" "$work/key-file"
 )

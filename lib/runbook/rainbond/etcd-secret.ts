@@ -37,10 +37,10 @@ export function rainbondEtcdSecret(target: RainbondTarget): Step | null {
 command -v openssl >/dev/null || exit 1
 stored_takes >/dev/null 2>&1 || exit 1`,
     act: `${prove}
-${scriptFile('lib/runbook/rainbond/etcd-secret.act.sh', { candidates: (external ? [own.join(' ')] : distributions().flatMap(({ etcdClients }) => etcdClients)).join('\n'), refusal: external ? 'etcd does not take the certificate of the credential' : 'No client certificate of etcd on this host is taken by every member' })}`,
+${scriptFile('lib/runbook/rainbond/etcd-secret.act.sh', { candidates: (external ? [own.join(' ')] : distributions().flatMap(({ etcdClients }) => etcdClients)).join('\n'), refusal: external ? 'etcd does not accept the client certificate in the credential' : 'No etcd client certificate on this host is accepted by all members' })}`,
     verify: `${prove}
 stored_takes || exit 1
-echo 'etcd takes what ${etcdSecretName} holds'`,
+echo 'etcd accepts the certificate in Secret ${etcdSecretName}'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 2,
   });

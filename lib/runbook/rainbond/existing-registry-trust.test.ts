@@ -31,7 +31,7 @@ test.each([['""'], ["''"]])(
   },
 );
 
-const told = 'set config_path = "/etc/containerd/certs.d"';
+const told = 'Set config_path = "/etc/containerd/certs.d"';
 const line = 'config_path = "/etc/containerd/certs.d"\n';
 test.each([
   ['version = 2\n', `version = 2\n${section}${line}`],

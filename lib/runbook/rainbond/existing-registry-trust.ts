@@ -29,7 +29,7 @@ containerd --config "$file.new" config dump > /dev/null 2>&1 || { rm "$file.new"
 cp -p "$file" "$file.before-slipway"
 cat "$file.new" > "$file"
 rm "$file.new"
-echo "containerd restarts to look for registries in $usual; containers go on"
+echo "Restarting containerd to read the registry configuration in $usual; containers keep running"
 systemctl restart containerd`,
     verify: `${read}
 reads_registries || left_to_owner`,
@@ -63,7 +63,7 @@ export function existingRegistryTrust(target: RainbondTarget, node: RainbondNode
     needs: after,
     files,
     observe: `${filesInPlace(files)}${read && `\n${read}\nreads_registries || exit 1`}`,
-    act: `${read && `${read}\nreads_registries || left_to_owner\n`}echo 'containerd knows how to speak to ${address}'`,
+    act: `${read && `${read}\nreads_registries || left_to_owner\n`}echo 'containerd is configured for registry ${address}'`,
     verify: `${filesInPlace(files)}${read && `\n${read}\nreads_registries || exit 1`}`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,

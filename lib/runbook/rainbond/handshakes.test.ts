@@ -154,7 +154,7 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
         secretOf('stranger');
         expect(await runWithKubectl(api, script(step().verify))).toMatchObject({
           code: 1,
-          out: expect.stringContaining('does not take'),
+          out: expect.stringContaining('does not accept'),
         });
         secretOf('client', 'other-ca');
         expect((await runWithKubectl(api, script(step().verify))).code).toBe(1);
@@ -177,13 +177,13 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
           .replace(/\/etc\/kubernetes\/pki\/etcd.*$/m, `${at('ca.crt')} ${at('stranger.crt')} ${at('stranger.key')}`)
           .replace(/^\/var\/lib\/rancher\/rke2.*$/m, `${at('ca.crt')} ${at('client.crt')} ${at('client.key')}`);
         const tried = await runWithKubectl(api, act.slice(0, act.indexOf('kubectl -n rbd-system create')));
-        expect(tried).toMatchObject({ code: 0, out: expect.stringContaining(`takes ${at('client.crt')}`) });
+        expect(tried).toMatchObject({ code: 0, out: expect.stringContaining(`accept ${at('client.crt')}`) });
         const none = script(step().act).replace(
           /\/etc\/kubernetes\/pki\/etcd.*$/m,
           `${at('ca.crt')} ${at('stranger.crt')} ${at('stranger.key')}`,
         );
         const refused = await runWithKubectl(api, none.slice(0, none.indexOf('kubectl -n rbd-system create')));
-        expect(refused).toMatchObject({ code: 1, out: expect.stringContaining('does not take') });
+        expect(refused).toMatchObject({ code: 1, out: expect.stringContaining('does not accept') });
       });
     });
 
@@ -226,12 +226,15 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
         region('stranger');
         expect(await ask()).toMatchObject({
           code: 1,
-          out: expect.stringMatching(/does not answer to the client .*: .*error/i),
+          out: expect.stringMatching(/does not respond to a request with the region client .*: .*error/i),
         });
       });
       test('is something else when it shows another certificate than the operator made', async () => {
         region('client', 'region-server');
-        expect(await ask(server)).toMatchObject({ code: 1, out: expect.stringContaining('shows another certificate') });
+        expect(await ask(server)).toMatchObject({
+          code: 1,
+          out: expect.stringContaining('presents a different certificate'),
+        });
       });
       test('fails with its own status', async () => {
         region('region-client');

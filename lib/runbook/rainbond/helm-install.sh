@@ -7,7 +7,7 @@ clear_pending_release() {
   state=$(release_state)
   case $state in
     *' pending-'*)
-      echo "An earlier helm was interrupted (revision $state); clearing its mark"
+      echo "A previous Helm operation was interrupted (revision $state); deleting the pending revision"
       kubectl -n rbd-system delete secret "sh.helm.release.v1.rainbond.v${state%% *}"
       ;;
   esac

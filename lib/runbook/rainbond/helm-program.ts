@@ -18,7 +18,7 @@ export HELM_CACHE_HOME=${helmFolder}/cache HELM_CONFIG_HOME=${helmFolder}/config
     return {
       uploads: [],
       ready: `${folders}
-helm=$(command -v helm) || { echo 'Found no helm: neither on this host nor in a bundle. Install helm v3 in /usr/local/bin, or put helm-v3...-linux-${architecture}.tar.gz into the bundle' >&2; exit 1; }`,
+helm=$(command -v helm) || { echo 'helm not found on this host or in a bundle. Install Helm v3 in /usr/local/bin, or add helm-v3...-linux-${architecture}.tar.gz to the bundle' >&2; exit 1; }`,
     };
   const { upload, open } = supply(charts.helm, runner.zstd);
   return {

@@ -8,6 +8,6 @@ recorded() { kubectl -n rbd-system get secret slipway-rainbond --ignore-not-foun
 installed() {
   local state
   state=$(release_state) || return 2
-  case $state in *' deployed') ;; *) echo "release rainbond is ${state:-not there}"; return 1 ;; esac
-  [ "$(recorded)" = "$(wanted_input)" ] || { echo 'release rainbond is of another chart or of other values'; return 1; }
+  case $state in *' deployed') ;; *) echo "Helm release rainbond is not deployed (${state:-not found})"; return 1 ;; esac
+  [ "$(recorded)" = "$(wanted_input)" ] || { echo 'Helm release rainbond was installed with a different chart or different values'; return 1; }
 }

@@ -59,7 +59,7 @@ ${render.ready}
 ${waitFor}
 ${operatorStops(operatorReplicas(target.plan))}
 operator_stops
-${prefilledCluster(target, chart.path, render.path)}echo 'Chart'
+${prefilledCluster(target, chart.path, render.path)}echo 'Installing the Helm chart'
 "$helm" upgrade --install ${release} ${quote(chart.path)} --namespace ${namespace} --values ${valuesPath} --post-renderer ${render.path} --skip-crds --history-max 5 --timeout 15m || {
   operator_stays
   exit 1

@@ -26,7 +26,7 @@ export function rainbondHubPassword(target: RainbondTarget): Step | null {
   const there = `there() {
   local have
   have=$(kubectl -n ${namespace} get secret ${name} --ignore-not-found -o 'jsonpath={.data.${key}}') || return 2
-  [ -n "$have" ] || { echo 'secret ${namespace}/${name} has no ${key}'; return 1; }
+  [ -n "$have" ] || { echo 'Secret ${namespace}/${name} has no ${key}'; return 1; }
 }`;
   return clusterStep(target, {
     action: 'rainbond-hub-password',

@@ -212,7 +212,7 @@ describe('on a host with Docker and a cluster', () => {
     write('cluster/mark', 'false');
     const failed = await carryOut(runbook(compileConsoleMigration));
     expect(failed).toMatchObject({ action: 'console-component' });
-    expect(failed?.out).toContain('has a console already');
+    expect(failed?.out).toContain('already has a Rainbond console');
   });
 
   test('a cluster without Rainbond is said to be one', async () => {

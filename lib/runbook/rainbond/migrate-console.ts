@@ -60,9 +60,9 @@ const inConsole = `cd "$(dirname "$(find /app -maxdepth 3 -name manage.py 2>/dev
 
 const oldConsole = ({ container }: DockerConsole) => `old_runs() {
   local state
-  command -v docker >/dev/null || { echo 'docker is not on this host'; return 1; }
-  state=$(docker inspect -f '{{.State.Running}}' ${quote(container)} 2>/dev/null) || { echo ${quote(`there is no container ${container}; docker ps -a shows those that are`)}; return 1; }
-  [ "$state" = true ] || { echo ${quote(`container ${container} does not run`)}; return 1; }
+  command -v docker >/dev/null || { echo 'docker not found on this host'; return 1; }
+  state=$(docker inspect -f '{{.State.Running}}' ${quote(container)} 2>/dev/null) || { echo ${quote(`container ${container} not found; run docker ps -a to list the containers`)}; return 1; }
+  [ "$state" = true ] || { echo ${quote(`container ${container} is not running`)}; return 1; }
 }
 in_old() { docker exec -i ${quote(container)} sh -c ${quote(inConsole)}; }`;
 
@@ -108,7 +108,7 @@ function databasePatch({ plan: { database } }: ConsoleTarget): string {
 }
 
 /** bash for a host that isn't the runner: KUBECONFIG from the run's own reading of it, on tmpfs for as long as a script runs. */
-const brieflyFromOutput = `command -v kubectl >/dev/null || { echo 'kubectl is not on this host: put the one of the cluster into /usr/local/bin, then retry' >&2; exit 2; }
+const brieflyFromOutput = `command -v kubectl >/dev/null || { echo 'kubectl not found on this host. Copy kubectl from the cluster to /usr/local/bin, then retry' >&2; exit 2; }
 slipway_kubeconfig=$(umask 077; mktemp /run/slipway-kubeconfig.XXXXXX)
 trap 'rm -f -- "$slipway_kubeconfig"' EXIT
 base64 -d > "$slipway_kubeconfig" <<< '@{output:${accessOutput}|base64}'
@@ -122,9 +122,9 @@ function steps(target: ConsoleTarget, old: DockerConsole): Step[] {
   const backup = `${folder}/backup.tar.gz`;
   const complete = `complete() {
   local list
-  list=$(tar -tzf ${backup} 2>/dev/null) || { echo 'the backup is no archive'; return 1; }
+  list=$(tar -tzf ${backup} 2>/dev/null) || { echo 'the backup is not a valid archive'; return 1; }
   grep -q 'console_data.json$' <<< "$list" || { echo 'the backup has no console_data.json'; return 1; }
-  grep -q '^rows ' ${folder}/rows 2>/dev/null || { echo 'the rows of the old console were not counted'; return 1; }
+  grep -q '^rows ' ${folder}/rows 2>/dev/null || { echo 'the row counts of the old console database are missing'; return 1; }
 }`;
   const manifestPath = '/run/slipway/console-component/component.yaml';
   const patchPath = '/run/slipway/console-component/database.json';
@@ -132,7 +132,7 @@ function steps(target: ConsoleTarget, old: DockerConsole): Step[] {
 answers() {
   local line
   line=$(http_ask ${target.entryAddress} ${old.port} ${target.entryAddress} / | head -n 1 | tr -d '\\r') || true
-  case $line in 'HTTP/1.'*' '[23]*) echo "the new console at ${target.entryAddress}:${old.port} answers $line" ;; *) echo "the new console at ${target.entryAddress}:${old.port} does not answer well ($line)"; return 1 ;; esac
+  case $line in 'HTTP/1.'*' '[23]*) echo "the new console at ${target.entryAddress}:${old.port} returned $line" ;; *) echo "the new console at ${target.entryAddress}:${old.port} did not return a successful response ($line)"; return 1 ;; esac
 }`;
   return [
     clusterStep(target, {
@@ -140,7 +140,7 @@ answers() {
       phase: 'migrate',
       needs: [],
       observe: `kubectl -n ${namespace} get rainbondclusters.rainbond.io rainbondcluster -o name >/dev/null 2>&1 || exit 1`,
-      act: `echo 'No RainbondCluster in ${namespace}: this cluster has no Rainbond that a console could move into' >&2; exit 1`,
+      act: `echo 'No RainbondCluster found in ${namespace}. Install Rainbond on this cluster before migrating the console' >&2; exit 1`,
       verify: `kubectl -n ${namespace} get rainbondclusters.rainbond.io rainbondcluster -o name`,
       outputs: [{ id: accessOutput, secret: true, read: 'kubectl config view --raw --flatten --minify' }],
       estimateSeconds: 1,
@@ -166,7 +166,7 @@ ${scriptFile('lib/runbook/rainbond/console-backup.act.sh', { folder, backup, cou
       needs: [at('console-backup', old.host)],
       files: [file(manifestPath, '0600', manifest(target, old)), file(patchPath, '0600', databasePatch(target))],
       observe: `found=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io ${component} --ignore-not-found -o 'go-template={{index .metadata.labels "${made}"}}') || exit 2
-case $found in true) ;; '') exit 1 ;; *) echo 'The cluster has a console already, and it is not from a migration' >&2; exit 2 ;; esac
+case $found in true) ;; '') exit 1 ;; *) echo 'The cluster already has a Rainbond console that was not created by a migration' >&2; exit 2 ;; esac
 ${newConsole}
 [ -n "$(ready_pod)" ] || exit 1`,
       act: `${newConsole}
@@ -192,7 +192,7 @@ answers`,
       act: `${newConsole}
 ${scriptFile('lib/runbook/rainbond/console-restore.act.sh', { folder, backup, count_rows: countRows, name: restoredName, restore_backup: restoreBackup(restoredName) })}`,
       verify: `lost=$(awk 'NR == FNR { now[$2] = $3; next } now[$2] + 0 < $3 { printf "%s: %d in the old console, %d in the new one\\n", $2, $3, now[$2] }' ${folder}/rows.new ${folder}/rows)
-[ -z "$lost" ] || { printf 'The restored data is not whole:\\n%s\\n' "$lost" >&2; exit 1; }
+[ -z "$lost" ] || { printf 'The restored data is incomplete:\\n%s\\n' "$lost" >&2; exit 1; }
 cat ${folder}/rows.new`,
       deadlineSeconds: { act: 1200 },
       estimateSeconds: 60,
@@ -206,12 +206,12 @@ cat ${folder}/rows.new`,
 pod=$(ready_pod)
 tar -C ${quote(`${old.dataFolder}/cloudadaptor`)} -cf - enterprise | kubectl -n ${namespace} exec -i "$pod" -- sh -c 'mkdir -p /app/data/cloudadaptor && tar -C /app/data/cloudadaptor -xf -'`,
       verify: `from=${quote(`${old.dataFolder}/cloudadaptor/enterprise`)}
-if [ ! -d "$from" ]; then echo "No records of installations from hosts in $from"; exit 0; fi
+if [ ! -d "$from" ]; then echo "No host installation records found in $from"; exit 0; fi
 ${newConsole}
 have=$(kubectl -n ${namespace} exec "$(ready_pod)" -- sh -c 'find /app/data/cloudadaptor/enterprise -type f | wc -l')
 want=$(find "$from" -type f | wc -l)
-[ "$have" -ge "$want" ] || { echo "$have of $want files of the records came over" >&2; exit 1; }
-echo "$want files of records of installations from hosts"`,
+[ "$have" -ge "$want" ] || { echo "Only $have of $want host installation record files were copied" >&2; exit 1; }
+echo "Copied $want host installation record files"`,
       estimateSeconds: 5,
     }),
     clusterStep(target, {
@@ -234,8 +234,8 @@ echo "$want files of records of installations from hosts"`,
       act: `docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' ${quote(old.container)} > ${folder}/restart-policy
 docker update --restart=no ${quote(old.container)} >/dev/null
 docker stop ${quote(old.container)}`,
-      verify: `[ "$(docker inspect -f '{{.State.Running}}' ${quote(old.container)})" = false ] || { echo 'The old console still runs' >&2; exit 1; }
-echo ${quote(`Container ${old.container} is stopped and stays as it was: its data, and a way back`)}`,
+      verify: `[ "$(docker inspect -f '{{.State.Running}}' ${quote(old.container)})" = false ] || { echo 'The old console is still running' >&2; exit 1; }
+echo ${quote(`Container ${old.container} is stopped. The container and its data are kept for rollback`)}`,
       estimateSeconds: 12,
     }),
   ];
@@ -265,7 +265,7 @@ docker update --restart="$policy" ${quote(old.container)} >/dev/null
 docker start ${quote(old.container)}`,
       verify: `${httpAsk}
 ${waitFor}
-answers() { case $(http_ask 127.0.0.1 7070 localhost / | head -n 1) in 'HTTP/1.'*' '[23]*) ;; *) echo 'port 7070 does not answer yet'; return 1 ;; esac; }
+answers() { case $(http_ask 127.0.0.1 7070 localhost / | head -n 1) in 'HTTP/1.'*' '[23]*) ;; *) echo 'port 7070 is not responding yet'; return 1 ;; esac; }
 wait_for 300 'the old console' answers`,
       deadlineSeconds: { verify: 330 },
       estimateSeconds: 60,
@@ -276,7 +276,7 @@ wait_for 300 'the old console' answers`,
       needs: [stepId('console-start-old', { name: old.host })],
       observe: `[ -z "$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name)" ] || exit 1`,
       act: `kubectl -n ${namespace} delete rbdcomponents.rainbond.io -l ${made}=true --timeout=120s`,
-      verify: `[ -z "$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name)" ] || { echo 'The console that the migration made is still there' >&2; exit 1; }`,
+      verify: `[ -z "$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name)" ] || { echo 'The console created by the migration still exists' >&2; exit 1; }`,
       estimateSeconds: 10,
     }),
   ];

@@ -9,7 +9,7 @@ export function rainbondNamespace(target: RainbondTarget): Step {
   const exists = `there() {
   local phase
   phase=$(kubectl get namespace ${namespace} --ignore-not-found -o 'jsonpath={.status.phase}') || return 2
-  [ "$phase" = Active ] || { echo "namespace ${namespace} is \${phase:-not there}"; return 1; }
+  [ "$phase" = Active ] || { echo "namespace ${namespace} is \${phase:-missing}"; return 1; }
 }`;
   return clusterStep(target, {
     action: 'rainbond-namespace',
@@ -20,7 +20,7 @@ command -v kubectl >/dev/null || exit 1
 there >/dev/null 2>&1 || exit 1`,
     act: `${exists}
 if [ "$(kubectl get namespace ${namespace} --ignore-not-found -o 'jsonpath={.status.phase}')" = Terminating ]; then
-  echo 'Waiting until the namespace of an earlier Rainbond is gone'
+  echo 'Waiting until the namespace of the previous Rainbond installation is deleted'
   kubectl wait --for=delete namespace/${namespace} --timeout=240s
 fi
 kubectl create namespace ${namespace} --dry-run=client -o yaml | kubectl apply --server-side -f -`,

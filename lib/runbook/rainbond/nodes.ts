@@ -32,7 +32,7 @@ marked >/dev/null 2>&1 || exit 1`,
       .join('\n'),
     verify: `${check}
 marked || exit 1
-echo 'Gateway and build nodes are marked'`,
+echo 'Gateway and build nodes are labeled and annotated'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });

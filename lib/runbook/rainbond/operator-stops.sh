@@ -9,12 +9,12 @@ operator_pods() { # NAME of each, with those that are ending
 operator_stopped() {
   local left
   left=$(operator_pods) || return 1
-  [ -z "$left" ] || { echo "$left is ending"; return 1; }
+  [ -z "$left" ] || { echo "$left is terminating"; return 1; }
 }
 operator_stops() {
   kubectl -n rbd-system get deployment rainbond-operator -o name >/dev/null 2>&1 || return 0
   operator_was=there
-  echo 'The operator stops until the chart is there: it reads new values when it starts'
+  echo 'Stopping the operator until the chart is applied: it reads new values at startup'
   kubectl -n rbd-system scale deployment rainbond-operator --replicas=0
   wait_for 120 'the operator to stop' operator_stopped || true
 }

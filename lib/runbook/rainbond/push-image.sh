@@ -26,32 +26,32 @@ registry_authorization() { # REPOSITORY
   realm=$(sed -nE 's/.*realm="([^"]*)".*/\1/p' <<< "$challenge")
   service=$(sed -nE 's/.*service="([^"]*)".*/\1/p' <<< "$challenge" | sed 's/ /%20/g')
   answer=$(registry_request GET "$realm?service=$service&scope=repository:$1:pull,push" "$basic" text/plain /dev/null)
-  registry_answered 200 "$answer" 'a login' >&2 || return 1
+  registry_answered 200 "$answer" 'the login request' >&2 || return 1
   token=$(http_body <<< "$answer" | json_field token)
   echo "Bearer ${token:-$(http_body <<< "$answer" | json_field access_token)}"
 }
 registry_answered() { # STATUS ANSWER WHAT
   local line=${2%%$'\n'*}
   [ "$(http_status <<< "$2")" != "$1" ] || return 0
-  echo "the registry ${registry_at:-$registry_url} answers '${line:-nothing}' to $3"
+  echo "the registry ${registry_at:-$registry_url} returned '${line:-no response}' for $3"
   return 1
 }
 digest() { sha256sum "$1" | cut -c1-64; }
 push_blob() { # REPOSITORY AUTHORIZATION FILE
   local answer place
   answer=$(registry_request POST "$registry_url/v2/$1/blobs/uploads/" "$2" application/octet-stream /dev/null)
-  registry_answered 202 "$answer" 'an upload' || return 1
+  registry_answered 202 "$answer" 'the upload request' || return 1
   place=$(http_header location <<< "$answer" | sed -E 's#^https?://[^/]+##')
   case $place in *\?*) place="$place&" ;; *) place="$place?" ;; esac
   answer=$(registry_request PUT "$registry_url${place}digest=sha256:$(digest "$3")" "$2" application/octet-stream "$3")
-  registry_answered 201 "$answer" 'a layer'
+  registry_answered 201 "$answer" 'the layer upload'
 }
 push_image() { # REPOSITORY TAG
   local authorization answer
   authorization=$(registry_authorization "$1") || return 1
   push_blob "$1" "$authorization" layer.tar.gz && push_blob "$1" "$authorization" config.json || return 1
   answer=$(registry_request PUT "$registry_url/v2/$1/manifests/$2" "$authorization" application/vnd.docker.distribution.manifest.v2+json manifest.json)
-  registry_answered 201 "$answer" 'an image'
+  registry_answered 201 "$answer" 'the manifest upload'
 }
 make_image() { # ARCHITECTURE CONFIG
   local media=application/vnd.docker

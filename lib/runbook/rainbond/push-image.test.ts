@@ -98,19 +98,19 @@ test('an image is pushed whose parts are what its manifest says', async () => {
 test('a registry that refuses says what it answered, to what', async () => {
   const { code, out } = await push('admin:other');
   expect(code).toBe(1);
-  expect(out).toMatch(/the registry 127\.0\.0\.1:\d+ answers 'HTTP\/1\.1 401 .*' to an upload/);
+  expect(out).toMatch(/the registry 127\.0\.0\.1:\d+ returned 'HTTP\/1\.1 401 .*' for the upload request/);
 });
 
 test('an external registry gets the login in exchange for a token, also one that comes in chunks', async () => {
   expect(await push('admin:pass"word', path.join(folder, 'cert'))).toEqual({ code: 0, out: '' });
   expect(JSON.parse(manifest).layers).toHaveLength(1);
-  expect((await push('admin:other', path.join(folder, 'cert'))).out).toMatch(/401 .* to a login/);
+  expect((await push('admin:other', path.join(folder, 'cert'))).out).toMatch(/401 .* for the login request/);
 });
 
 test('an external registry with an untrusted certificate gets nothing', async () => {
   expect(await push('admin:pass"word', '')).toMatchObject({
     code: 1,
-    out: expect.stringContaining("answers 'nothing'"),
+    out: expect.stringContaining("returned 'no response'"),
   });
   expect(manifest).toBe('');
 });

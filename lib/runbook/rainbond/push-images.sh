@@ -38,19 +38,19 @@ sign_in() { # REPOSITORY
   [[ $challenge == [Bb]earer* ]] || return 0
   realm=$(sed -nE 's/.*realm="([^"]*)".*/\1/p' <<< "$challenge")
   service=$(sed -nE 's/.*service="([^"]*)".*/\1/p' <<< "$challenge")
-  [[ $server == http://* || $realm == https://* ]] || { echo "$server asks for the login at $realm, which isn't encrypted"; return 1; }
+  [[ $server == http://* || $realm == https://* ]] || { echo "$server requires authentication at $realm, which does not use HTTPS"; return 1; }
   answer=$(call "$login" --get --data-urlencode "service=$service" --data-urlencode "scope=repository:$1:pull,push" --url "$realm") || return 1
   token=$(tr -d '\n' <<< "$answer" | sed -nE 's/.*"(access_)?token" *: *"([^"]*)".*/\2/p')
-  [ -n "$token" ] || { echo "$realm gave no token for $1: check the registry's user and password"; return 1; }
+  [ -n "$token" ] || { echo "$realm returned no token for $1: check the registry username and password"; return 1; }
   authorization="Bearer $token"
 }
 
 # Prints the answer's headers, or what went wrong.
 request() { # WANTED-STATUS WHAT CURL-ARGUMENT...
   local answer status
-  answer=$(call "$authorization" --dump-header - --output /dev/null "${@:3}") || { echo "$server doesn't answer ($2)"; return 1; }
+  answer=$(call "$authorization" --dump-header - --output /dev/null "${@:3}") || { echo "$server is not responding ($2)"; return 1; }
   status=$(awk '/^HTTP\// { status = $2 + 0 } END { print status }' <<< "$answer")
-  [ "$status" = "$1" ] || { echo "$server answers $status to $2"; return 1; }
+  [ "$status" = "$1" ] || { echo "$server returned $status for $2"; return 1; }
   echo "$answer"
 }
 

@@ -24,6 +24,6 @@ with_folder() { # prints the configuration with the folder; fails for one that i
   fi
 }
 left_to_owner() {
-  echo "containerd looks for registries in no folder: set config_path = \"$usual\" below its plugin's registry in $file, move mirrors of that file there, and restart containerd" >&2
+  echo "containerd does not read registry configuration from $usual. Set config_path = \"$usual\" in the CRI registry section of $file, move any mirrors from that file to the directory, and restart containerd" >&2
   return 1
 }

@@ -8,18 +8,18 @@ region_api() (
   work=$(umask 077; mktemp -d /run/slipway-region.XXXXXX) || exit 1
   trap 'rm -rf -- "$work"' EXIT
   for name in client.pem client.key.pem; do region_file "$name" > "$work/$name" || { echo "region-config has no $name"; exit 1; }; done
-  wanted=$(kubectl -n rbd-system get secret rbd-api-server-cert -o 'jsonpath={.data.server\.pem}' | base64 -d | fingerprint) || { echo 'secret rbd-system/rbd-api-server-cert has no certificate server.pem'; exit 1; }
+  wanted=$(kubectl -n rbd-system get secret rbd-api-server-cert -o 'jsonpath={.data.server\.pem}' | base64 -d | fingerprint) || { echo 'Secret rbd-system/rbd-api-server-cert has no certificate server.pem'; exit 1; }
   said=$(timeout 8 openssl s_client -connect "$region_address" -cert "$work/client.pem" -key "$work/client.key.pem" </dev/null 2>&1 | tr -d '\000') || true
-  found=$(fingerprint <<< "$said") || { printf 'https://%s does not answer TLS: %s\n' "$region_address" "$(tail -n 1 <<< "$said")"; exit 1; }
-  [ "$found" = "$wanted" ] || { echo "https://$region_address shows another certificate than the one of secret rbd-system/rbd-api-server-cert: something else answers there, or rbd-api still has an earlier one"; exit 1; }
+  found=$(fingerprint <<< "$said") || { printf 'https://%s does not respond to a TLS handshake: %s\n' "$region_address" "$(tail -n 1 <<< "$said")"; exit 1; }
+  [ "$found" = "$wanted" ] || { echo "https://$region_address presents a different certificate from the one in Secret rbd-system/rbd-api-server-cert: another service is listening at that address, or rbd-api still uses an old certificate"; exit 1; }
   said=$(printf 'GET /v2/health HTTP/1.1\r\nHost: region.goodrain.me\r\nConnection: close\r\n\r\n' |
     timeout 8 openssl s_client -connect "$region_address" -cert "$work/client.pem" -key "$work/client.key.pem" -quiet 2>&1 | tr -d '\000\r') || true
   answer=$(grep -a -m 1 '^HTTP/1\.[01] [1-5]' <<< "$said") || {
     # openssl says last that it closed, and before it why
     why=$(grep -a -i -m 1 -E 'error|alert' <<< "$said") || why=$(tail -n 1 <<< "$said")
-    printf 'https://%s does not answer to the client certificate of the region: %s\n' "$region_address" "$why"
+    printf 'https://%s does not respond to a request with the region client certificate: %s\n' "$region_address" "$why"
     exit 1
   }
-  printf 'https://%s answers %s\n' "$region_address" "$answer"
+  printf 'https://%s returned %s\n' "$region_address" "$answer"
   case $answer in *' 5'[0-9][0-9]*) exit 1 ;; esac
 )

@@ -36,14 +36,14 @@ wait_for 300 'region-config' region_complete${
         : `
 if [ "$(region_text defaultDomainSuffix)" != ${domainSuffix} ]; then
   # the operator writes it once, in its first seconds, and never again: a console would import the name that it had then
-  echo 'region-config was made before the domain was set: its defaultDomainSuffix becomes ${domainSuffix}'
-  echo 'A console that has this cluster already keeps the earlier domain: change it on its page of the cluster'
+  echo 'region-config was created before the domain was set: changing defaultDomainSuffix to ${domainSuffix}'
+  echo 'A Rainbond console that already manages this cluster keeps the old domain: change it on the cluster page of that console'
   kubectl -n ${namespace} patch configmap region-config --type merge -p '{"data":{"defaultDomainSuffix":"${domainSuffix}"}}'
 fi`
     }`,
     verify: `${regionFunctions}
 region_complete || exit 1
-echo "API of the region: $(region_text apiAddress); applications below: $(region_text defaultDomainSuffix)"${suffixRight}`,
+echo "Region API: $(region_text apiAddress); application domain: $(region_text defaultDomainSuffix)"${suffixRight}`,
     outputs: [
       {
         id: regionConfigOutput,
@@ -74,13 +74,13 @@ region_api >/dev/null 2>&1 || exit 1`,
     act: `${asked}
 ${waitFor}
 said=$(region_api) || case $said in
-  *'shows another certificate'*)
-    # with another entry the operator makes all certificates anew, and rbd-api reads them when it starts
-    echo 'rbd-api restarts to read its new certificate'
+  *'presents a different certificate'*)
+    # The operator regenerates all certificates when the entry address changes, and rbd-api reads them at startup.
+    echo 'Restarting rbd-api to load its new certificate'
     kubectl -n ${namespace} rollout restart deployment rbd-api
     ;;
 esac
-wait_for 180 'the API of the region' region_api`,
+wait_for 180 'the region API' region_api`,
     verify: `${asked}
 ${stillHolds('region_api')}`,
     deadlineSeconds: { act: 210 },

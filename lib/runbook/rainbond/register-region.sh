@@ -34,10 +34,10 @@ region_registered() {
     IF(httpdomain = $(wanted_domain), NULL, CONCAT('domain ', httpdomain)), IF(tcpdomain = '$entry', NULL, CONCAT('address ', tcpdomain)),
     IF($(same ssl_ca_cert "$ca") AND $(same cert_file "$cert") AND $(same key_file "$key"), NULL, 'certificates'),
     IF(enterprise_id <=> $enterprise, NULL, 'enterprise')) FROM region_info WHERE $ours") || return 2
-  [ -n "$rows" ] || { echo "Rainbond's console has no region for this cluster"; return 3; }
+  [ -n "$rows" ] || { echo "The Rainbond console has no region for this cluster"; return 3; }
   while IFS=$'\t' read -r name domain outdated; do
-    [ -z "$outdated" ] || { echo "Outdated in region $name of Rainbond's console: $outdated"; return 1; }
-    echo "Region $name is registered in Rainbond's console, with the current certificate, address $entry and domain $domain"
+    [ -z "$outdated" ] || { echo "Region $name has outdated settings in the Rainbond console: $outdated"; return 1; }
+    echo "Region $name is registered in the Rainbond console with the current certificate, address $entry and domain $domain"
   done <<< "$rows"
 }
 

@@ -26,5 +26,5 @@ POD
 pulled() {
   local left
   left=$(kubectl -n slipway-proof get pods -l app=slipway-registry-proof -o 'go-template={{range .items}}{{if ne .status.phase "Succeeded"}}{{.spec.nodeName}}: {{.status.phase}}{{range .status.containerStatuses}}{{with .state.waiting}} {{.reason}} {{.message}}{{end}}{{with .state.terminated}} {{.reason}} {{.message}}{{end}}{{end}}{{"\n"}}{{end}}{{end}}') || return 1
-  [ -z "$left" ] || { printf 'no image of goodrain.me on %s\n' "$left"; return 1; }
+  [ -z "$left" ] || { printf 'the test image from goodrain.me has not run on %s\n' "$left"; return 1; }
 }

@@ -16,17 +16,17 @@ mkdir root
 write_programs
 make_image amd64 '{}'
 wait_for 180 'the built-in registry' push_image slipway-proof/exit 1
-echo 'An image was pushed to goodrain.me'
+echo 'Pushed a test image to goodrain.me'
 kubectl delete namespace slipway-proof --ignore-not-found --wait=true >/dev/null
 kubectl create namespace slipway-proof >/dev/null
 printf '{"auths":{"goodrain.me":{"auth":"%s"}}}' "$registry_login" > login.json
 kubectl -n slipway-proof create secret generic registry --type=kubernetes.io/dockerconfigjson --from-file=.dockerconfigjson=login.json >/dev/null
 pods > pods.yaml
 kubectl apply -f pods.yaml
-if ! wait_for 240 'the image on every node' pulled; then
-  echo 'A node needs the name goodrain.me in /etc/hosts, which the operator writes, and its containerd a hosts.toml with skip_verify = true for that name, which is written where the plan has an SSH login for the node' >&2
+if ! wait_for 240 'the test image to run on every node' pulled; then
+  echo 'Each node needs goodrain.me in /etc/hosts (added by the Rainbond operator) and a containerd hosts.toml with skip_verify = true for goodrain.me (written by Slipway if the plan has an SSH credential for the node)' >&2
   exit 1
 fi
-echo "Pulled and run on $(grep -c '^kind: Pod' pods.yaml) nodes"
+echo "Pulled and ran the test image on $(grep -c '^kind: Pod' pods.yaml) nodes"
 keep_proof
 remove true

@@ -33,8 +33,8 @@ ${architectures.map((name) => `  base64 -d > root/exit-${name} <<< ${exitProgram
 }
 ${scriptFile('lib/runbook/rainbond/registry-proof.act.sh')}`,
     verify: `${kept}
-[ "$(proved_for)" = "$(proof_key)" ] || { echo 'No image of the built-in registry was pulled on these nodes' >&2; exit 1; }
-echo 'Every node pulls images of ${builtInRegistry}'`,
+[ "$(proved_for)" = "$(proof_key)" ] || { echo 'Image pulls from the built-in registry have not been verified for the current nodes' >&2; exit 1; }
+echo 'Every node can pull images from ${builtInRegistry}'`,
     deadlineSeconds: { act: 600 },
     estimateSeconds: 15,
   });

@@ -47,7 +47,7 @@ export function registryTrust(plan: RainbondTarget['plan'], host: string, after:
     needs: after,
     files,
     observe: filesInPlace(files),
-    act: `echo 'containerd knows how to speak to ${address}'`,
+    act: `echo 'containerd is configured for registry ${address}'`,
     verify: `${filesInPlace(files)}
 grep -q 'config_path.*/etc/containerd/certs.d' /etc/containerd/config.toml || { echo 'containerd does not read /etc/containerd/certs.d: config_path is not set in /etc/containerd/config.toml' >&2; exit 1; }`,
     deadlineSeconds: { act: 120 },
@@ -65,7 +65,7 @@ export function rainbondRegistrySecret(target: RainbondTarget): Step | null {
   const same = `same() {
   local have
   have=$(kubectl -n ${namespace} get secret ${pullSecretName} --ignore-not-found -o 'jsonpath={.data.\\.dockerconfigjson}' | base64 -d | sha256sum | cut -c1-64) || return 1
-  [ "$have" = @{sha256:${path}} ] || { echo 'secret ${namespace}/${pullSecretName} is not of this login'; return 1; }
+  [ "$have" = @{sha256:${path}} ] || { echo 'Secret ${namespace}/${pullSecretName} does not match the registry credential'; return 1; }
 }`;
   return clusterStep(target, {
     action: 'rainbond-registry-secret',
@@ -78,7 +78,7 @@ same >/dev/null 2>&1 || exit 1`,
   kubectl apply --server-side --force-conflicts -f -`,
     verify: `${same}
 same || exit 1
-echo 'Pods of ${namespace} can sign in to ${registry.address}'`,
+echo 'Pods in ${namespace} have an image pull secret for ${registry.address}'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });

@@ -83,7 +83,7 @@ describe('dns_ask', () => {
     const silent = createSocket('udp4');
     await new Promise<void>((resolve) => silent.bind(0, '127.0.0.1', resolve));
     const script = `${dnsAsk.replace('/dev/udp/$1/53', `/dev/udp/$1/${silent.address().port}`)}\ndns_ask 127.0.0.1 x.example`;
-    expect(await bash(script)).toEqual({ code: 1, out: 'DNS at 127.0.0.1 does not answer' });
+    expect(await bash(script)).toEqual({ code: 1, out: 'DNS server 127.0.0.1 is not responding' });
     silent.close();
   });
 });
@@ -153,12 +153,15 @@ describe.skipIf(!hasKubectl)('scripts that ask the API', () => {
   test('both on one host, one that goes, or an operator that set it back is not enough', async () => {
     components(component('rbd-app-ui', 2, well(2)));
     api.relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-1')]);
-    expect(await consoleObserve()).toMatchObject({ code: 1, out: 'all replicas of the console are on node-1\n' });
+    expect(await consoleObserve()).toMatchObject({ code: 1, out: 'all console replicas are on node-1\n' });
     const leaving = { deletionTimestamp: '2026-01-01T00:00:00Z' };
     api.relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-2', 'True', leaving)]);
-    expect(await consoleObserve()).toMatchObject({ code: 1, out: '1 of 2 replicas of the console are ready\n' });
+    expect(await consoleObserve()).toMatchObject({ code: 1, out: '1 of 2 console replicas are ready\n' });
     components(component('rbd-app-ui', 1, well(1)));
-    expect(await consoleObserve()).toMatchObject({ code: 1, out: 'RbdComponent rbd-app-ui wants 1 replicas\n' });
+    expect(await consoleObserve()).toMatchObject({
+      code: 1,
+      out: 'RbdComponent rbd-app-ui specifies 1 replicas, expected 2\n',
+    });
   });
 
   test('region-config is complete with addresses and certificates, each a PEM', async () => {
@@ -183,7 +186,7 @@ describe.skipIf(!hasKubectl)('scripts that ask the API', () => {
     const lacking = await runWithKubectl(api, `${regionFunctions}\nregion_complete`);
     expect(lacking).toEqual({ code: 1, out: 'region-config has no client.key.pem\n' });
     api.relist(at, []);
-    expect((await runWithKubectl(api, `${regionFunctions}\nregion_complete`)).out).toContain('is not there');
+    expect((await runWithKubectl(api, `${regionFunctions}\nregion_complete`)).out).toContain('not found');
   });
 
   test('a probe takes an image that every node has, flannel’s before others, and else what it is told', async () => {
@@ -238,7 +241,7 @@ describe.skipIf(!hasKubectl)('scripts that ask the API', () => {
     api.relist(at, [pulling('node-1', 'Succeeded'), pulling('node-2', 'Pending', [waiting])]);
     expect(await runWithKubectl(api, `${proofPods}\npulled`)).toEqual({
       code: 1,
-      out: 'no image of goodrain.me on node-2: Pending ErrImagePull x509: unknown authority\n',
+      out: 'the test image from goodrain.me has not run on node-2: Pending ErrImagePull x509: unknown authority\n',
     });
     api.relist(at, [pulling('node-1', 'Succeeded'), pulling('node-2', 'Succeeded')]);
     expect(await runWithKubectl(api, `${proofPods}\npulled`)).toEqual({ code: 0, out: '' });
@@ -262,7 +265,7 @@ describe.skipIf(!hasKubectl)('scripts that ask the API', () => {
     api.relist('/api/v1/nodes', [node('node-1', ...both), node('node-2', ...gateway), node('node-3', ...gateway)]);
     expect(await runWithKubectl(api, verify)).toMatchObject({
       code: 1,
-      out: 'node-2 lacks the annotation rainbond.io/chaos-node=true\n',
+      out: 'node-2 is missing the annotation rainbond.io/chaos-node=true\n',
     });
   });
 });

@@ -141,7 +141,7 @@ test('base images are pushed for each architecture, and a wrong password is repo
       await writeFile(`${root}/artifacts/${path.basename(parts[at] ?? '')}`, content);
   }
   await writeFile(`${root}/password`, 'wrong');
-  expect(await run(step.act, root)).toMatchObject({ code: 1, out: expect.stringContaining('user and password') });
+  expect(await run(step.act, root)).toMatchObject({ code: 1, out: expect.stringContaining('username and password') });
   await writeFile(`${root}/password`, 'pass"word');
   expect((await run(step.verify, root)).out).toContain('has no team/ubuntu-noble-run:0.0.73 for amd64');
   expect(await run(step.act, root)).toEqual({ code: 0, out: '' });

@@ -127,7 +127,7 @@ function offlineMode(host: string, { runtimes }: SourceBuilds, needs: string[]):
       `echo ${mirror} > ${marker}`,
       `chmod -R a+rX ${mirrorFolder}`,
     ].join('\n'),
-    verify: `{ ${check}; } || { echo '${mirrorFolder} is incomplete' >&2; exit 1; }\necho 'Builds take language runtimes from ${mirror}'`,
+    verify: `{ ${check}; } || { echo '${mirrorFolder} is incomplete' >&2; exit 1; }\necho 'Builds download language runtimes from ${mirror}'`,
     deadlineSeconds: { act: 600 },
     estimateSeconds: secondsFor(uploads),
   });

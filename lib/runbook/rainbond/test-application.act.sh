@@ -19,15 +19,15 @@ sed -e "s/@SUFFIX@/$suffix/" -e "s|@IMAGE@|$image|" "$manifests" | kubectl apply
 runs() {
   local ready
   ready=$(kubectl -n slipway-proof get deployment slipway-proof -o 'jsonpath={.status.readyReplicas}') || return 1
-  [ "${ready:-0}" -ge 1 ] || { echo "the test application does not run yet $(last_warning slipway-proof)"; return 1; }
+  [ "${ready:-0}" -ge 1 ] || { echo "the test application is not running yet $(last_warning slipway-proof)"; return 1; }
 }
 reached() {
   local said
   said=$(http_ask "$proof_address" 80 "$name" /) || true
-  case $said in *"$expected_answer"*) ;; *) echo "http://$name/ at $proof_address: $(printf %s "${said:-no answer}" | head -n 1 | tr -d '\r')"; return 1 ;; esac
+  case $said in *"$expected_answer"*) ;; *) echo "http://$name/ at $proof_address: $(printf %s "${said:-no response}" | head -n 1 | tr -d '\r')"; return 1 ;; esac
 }
 wait_for 180 'the test application' runs
-wait_for 120 'the test application at the entry' reached
-echo "http://$name/ answers at $proof_address"
+wait_for 120 'the test application to respond at the entry address' reached
+echo "http://$name/ responds at $proof_address"
 keep_proof
 remove true

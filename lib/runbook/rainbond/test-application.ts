@@ -114,10 +114,10 @@ ${waitFor}
 remove() { kubectl delete namespace ${proofNamespace} --ignore-not-found --wait="$1" >/dev/null; }
 ${deploy}${scriptFile('lib/runbook/rainbond/test-application.act.sh', { manifests: path, expected_answer: testAnswer, entry_address: target.entryAddress, proof_address: proofAddressOf(target), fallback_image: target.probeImage })}`,
     verify: `${key}
-[ "$(proved_for)" = "$(proof_key)" ] || { echo 'No test application was reached on this installation' >&2; exit 1; }
+[ "$(proved_for)" = "$(proof_key)" ] || { echo 'This installation has not been verified with a test application' >&2; exit 1; }
 phase=$(kubectl get namespace ${proofNamespace} --ignore-not-found -o 'jsonpath={.status.phase}')
-[ -z "$phase" ] || { echo "Namespace ${proofNamespace} is still there ($phase)" >&2; exit 1; }
-echo 'A test application was reached through the entry, and removed'`,
+[ -z "$phase" ] || { echo "Namespace ${proofNamespace} still exists ($phase)" >&2; exit 1; }
+echo 'The test application responded at the entry address and was removed'`,
     deadlineSeconds: { act: throughConsole ? 1500 : 500 },
     estimateSeconds: throughConsole ? 30 : 15,
   });

@@ -46,8 +46,8 @@ trust | xargs -r rm -rf`,
     verify: `${wanted}
 cmp -s /etc/hosts <(wanted) || { echo '/etc/hosts still has goodrain.me' >&2; exit 1; }
 left=$(trust)
-[ -z "$left" ] || { echo "still there: $left" >&2; exit 1; }
-echo '/etc/hosts and containerd have no goodrain.me'`,
+[ -z "$left" ] || { echo "not removed: $left" >&2; exit 1; }
+echo 'goodrain.me is removed from /etc/hosts and the containerd configuration'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   });
@@ -66,12 +66,12 @@ export function removeHostFiles(host: string, need: string): Step {
     act: `if [ -d ${hostFolder} ]; then
   du -sxh ${hostFolder} || true
   find ${hostFolder} -xdev -mindepth 1 -delete || true
-  rmdir ${hostFolder} 2>/dev/null || echo '${hostFolder} itself stays: something is mounted there'
+  rmdir ${hostFolder} 2>/dev/null || echo '${hostFolder} was kept because it is or contains a mount point'
 fi`,
     verify: `${left}
 rest=$(left)
-[ -z "$rest" ] || { echo "still there: $rest" >&2; exit 1; }
-echo ${quote(`${hostFolder} has no file of its own any more`)}`,
+[ -z "$rest" ] || { echo "not removed: $rest" >&2; exit 1; }
+echo ${quote(`${hostFolder} has no files left, except on mounted file systems`)}`,
     deadlineSeconds: { act: 600 },
     estimateSeconds: 5,
   });

@@ -7,11 +7,11 @@ if [ -n "$(found_dns)" ]; then
   work=/run/slipway/uninstall-marks
   mkdir -p "$work"
   kubectl -n kube-system get configmap coredns -o 'jsonpath={.data.Corefile}' | sed '/^# slipway begin/,/^# slipway end$/d' > "$work/Corefile"
-  [ -s "$work/Corefile" ] || { echo 'Nothing would be left of the Corefile: it stays as it is' >&2; exit 1; }
+  [ -s "$work/Corefile" ] || { echo 'The Corefile would be empty without the Slipway block, so it was not changed' >&2; exit 1; }
   kubectl -n kube-system create configmap coredns --from-file=Corefile="$work/Corefile" --dry-run=client -o yaml | kubectl apply --server-side --force-conflicts --field-manager=slipway -f -
   kubectl -n kube-system rollout restart deployment coredns
   if ! kubectl -n kube-system rollout status deployment coredns --timeout=120s; then
-    echo 'CoreDNS is not whole yet, which has nothing to do with Rainbond any more:'
+    echo 'The CoreDNS rollout has not finished. The Rainbond records are already removed, so the cause is elsewhere:'
     kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide
     kubectl -n kube-system get events --field-selector type=Warning --sort-by=.lastTimestamp | { grep coredns || true; } | tail -n 5
   fi

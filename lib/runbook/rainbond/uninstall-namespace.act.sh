@@ -14,4 +14,4 @@ gone() {
   kubectl get namespace rbd-system --ignore-not-found -o 'go-template={{range .status.conditions}}{{if eq .status "True"}}{{.message}} {{end}}{{end}}'
   return 1
 }
-wait_for 300 'namespace rbd-system to be gone' gone
+wait_for 300 'namespace rbd-system to be deleted' gone

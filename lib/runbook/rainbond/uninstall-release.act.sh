@@ -3,7 +3,7 @@
 
 . lib/runbook/rainbond/found.sh
 . lib/runbook/wait-for.sh
-echo 'Objects of rainbond.io: finalizers that nobody serves any more are taken off'
+echo 'Deleting rainbond.io objects and removing their finalizers, because their controller is stopped'
 for crd in $(found_crds); do
   kind=${crd#*/}
   kubectl get "$kind" --all-namespaces -o 'go-template={{range .items}}{{.metadata.namespace}} {{.metadata.name}}{{"\n"}}{{end}}' |
@@ -13,18 +13,18 @@ for crd in $(found_crds); do
       kubectl "${where[@]}" delete "$kind" "$name" --ignore-not-found --wait=false
     done
 done
-echo 'Claims, while whoever made their volumes still runs'
+echo 'Deleting workloads and PersistentVolumeClaims while the volume provisioners are still running'
 kubectl -n rbd-system get deployments,statefulsets,daemonsets -o name | { grep -v provisioner || true; } |
   xargs -r kubectl -n rbd-system delete --ignore-not-found --wait=false
 gone() { local left; left=$(kubectl -n rbd-system get pods -o name | { grep -v provisioner || true; }) || return 1; [ -z "$left" ] || { echo "$left"; return 1; }; }
-wait_for 180 'pods to end' gone || echo 'Pods are still ending: their claims are deleted all the same'
+wait_for 180 'pods to terminate' gone || echo 'Some pods are still terminating; deleting their PersistentVolumeClaims anyway'
 kubectl -n rbd-system delete persistentvolumeclaims --all --wait=true --timeout=120s ||
-  echo 'A claim is not gone yet: the namespace takes it along'
+  echo 'Some PersistentVolumeClaims still exist; they will be deleted with the namespace'
 helm=/var/lib/slipway/helm/helm
 [ -x "$helm" ] || helm=$(command -v helm) || helm=
 if [ -n "$helm" ] && [ -n "$(records)" ]; then
-  echo 'Chart'
-  "$helm" uninstall rainbond --namespace rbd-system --no-hooks --timeout 5m || echo 'helm could not take all of it away: the rest follows'
+  echo 'Uninstalling the Helm release'
+  "$helm" uninstall rainbond --namespace rbd-system --no-hooks --timeout 5m || echo 'helm uninstall did not finish; deleting the remaining resources with kubectl'
 fi
 records | xargs -r kubectl -n rbd-system delete --ignore-not-found
 # Where the cluster had a local-path-provisioner before (K3s, Rancher), the operator took over its ClusterRoleBinding: give it back.

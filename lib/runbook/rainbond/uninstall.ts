@@ -67,13 +67,13 @@ all=$(found_all) || exit 3
     act: `${found}
 echo 'To be deleted:'
 found_all | sed 's/^/  /'
-echo 'Claims in ${namespace}, with their data where the volume is not kept:'
+echo 'PersistentVolumeClaims in ${namespace} (their data is deleted unless the volume is retained):'
 kubectl -n ${namespace} get persistentvolumeclaims -o 'go-template={{range .items}}  {{.metadata.name}} {{.spec.resources.requests.storage}} {{.spec.storageClassName}} {{.spec.volumeName}}{{"\\n"}}{{end}}'
 echo 'Pods:'
 kubectl -n ${namespace} get pods -o name | sed 's/^/  /'`,
     verify: `${waitFor}
-wait_for 60 'the API' kubectl get --raw /readyz
-echo 'Everything that will be deleted is in the log above'`,
+wait_for 60 'the API server' kubectl get --raw /readyz
+echo 'The log above lists everything that will be deleted'`,
     // It only reads, and an API that has just lost a host answers slowly.
     deadlineSeconds: { act: 300 },
     estimateSeconds: 2,
@@ -87,7 +87,7 @@ left=$(${asked}) || exit 3
 [ -z "$left" ] || exit 1`,
   verify: `${functions}
 left=$(${asked}) || exit 1
-[ -z "$left" ] || { echo "still there: $left" >&2; exit 1; }
+[ -z "$left" ] || { echo "not removed: $left" >&2; exit 1; }
 echo '${said}'`,
 });
 
@@ -114,8 +114,8 @@ found_webhooks | xargs -r kubectl delete --ignore-not-found`,
     verify: `${pods}
 ${found}
 left=$(found_webhooks && operator_pods) || exit 1
-[ -z "$left" ] || { echo "still there: $left" >&2; exit 1; }
-echo 'The operator is stopped, and no webhook leads to it'`,
+[ -z "$left" ] || { echo "not removed: $left" >&2; exit 1; }
+echo 'The operator is stopped, and its webhooks are removed'`,
     deadlineSeconds: { act: 180 },
     estimateSeconds: 10,
   });
@@ -127,7 +127,7 @@ function uninstallRelease(target: UninstallTarget): Step {
     action: 'uninstall-release',
     phase: 'uninstall',
     needs: after(target, 'uninstall-operator'),
-    ...nothingLeft(`${records}\n${found}`, 'records && found_cluster_wide', 'The release is gone'),
+    ...nothingLeft(`${records}\n${found}`, 'records && found_cluster_wide', 'The Helm release is removed'),
     act: `${records}
 ${scriptFile('lib/runbook/rainbond/uninstall-release.act.sh')}`,
     deadlineSeconds: { act: 900 },
@@ -140,7 +140,7 @@ function deleteNamespace(target: UninstallTarget): Step {
     action: 'uninstall-namespace',
     phase: 'uninstall',
     needs: after(target, 'uninstall-release'),
-    ...nothingLeft(found, 'found_namespace && found_crds', 'Namespace and custom resource definitions are gone'),
+    ...nothingLeft(found, 'found_namespace && found_crds', 'The namespace and custom resource definitions are deleted'),
     act: scriptFile('lib/runbook/rainbond/uninstall-namespace.act.sh'),
     deadlineSeconds: { act: 400 },
     estimateSeconds: 30,
@@ -153,7 +153,11 @@ function unmark(target: UninstallTarget): Step {
     action: 'uninstall-marks',
     phase: 'uninstall',
     needs: after(target, 'uninstall-namespace'),
-    ...nothingLeft(found, 'found_marks && found_dns', 'No node is marked, and CoreDNS answers as before'),
+    ...nothingLeft(
+      found,
+      'found_marks && found_dns',
+      'The Rainbond node labels, annotations and CoreDNS records are removed',
+    ),
     act: scriptFile('lib/runbook/rainbond/uninstall-marks.act.sh'),
     deadlineSeconds: { act: 240 },
     estimateSeconds: 10,
@@ -172,7 +176,7 @@ function verifyGone(target: UninstallTarget, hosts: Step[]): Step {
     phase: 'verify',
     needs: [...after(target, 'uninstall-marks'), ...hosts.map(({ id }) => id)],
     observe: 'exit 1',
-    act: "echo 'Looking for anything that is left'",
+    act: "echo 'Checking for remaining Rainbond resources'",
     verify: scriptFile('lib/runbook/rainbond/uninstall.verify.sh', { known_nodes: knownNodes(target).join(' ') }),
     deadlineSeconds: { act: 120 },
     estimateSeconds: 3,

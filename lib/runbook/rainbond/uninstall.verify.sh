@@ -7,7 +7,7 @@ kept_crds() {
   kubectl get customresourcedefinitions -o name | { grep -E '[./](servicemonitors\.monitoring\.coreos\.com|apisix[a-z]*\.apisix\.apache\.org)$' || true; }
 }
 left=$(found_all) || exit 1
-[ -z "$left" ] || { echo "still there: $left" >&2; exit 1; }
+[ -z "$left" ] || { echo "not removed: $left" >&2; exit 1; }
 . lib/runbook/wait-for.sh
 nodes_ready() {
   local not
@@ -16,8 +16,8 @@ nodes_ready() {
 }
 wait_for 60 'every node to be Ready' nodes_ready
 kept=$(kept_crds) || exit 1
-[ -z "$kept" ] || printf 'Left, because others may use them:\n%s\n' "$kept"
+[ -z "$kept" ] || printf 'These CRDs were kept because other software may use them:\n%s\n' "$kept"
 unchanged=$(kubectl get nodes -o 'go-template={{range .items}}{{.metadata.name}}{{range .status.addresses}} {{.address}}{{end}}{{"\n"}}{{end}}' |
   awk -v known="$known_nodes" 'BEGIN { split(known, names, " "); for (i in names) is[names[i]] = 1 } { for (i = 1; i <= NF; i++) if ($i in is) next; print $1 }') || exit 1
-[ -z "$unchanged" ] || printf 'Remove goodrain.me from /etc/hosts by hand on these nodes, or a later install may use the old address:\n%s\n' "$unchanged"
-echo 'Nothing else of Rainbond is left in the cluster, and every node is Ready'
+[ -z "$unchanged" ] || printf 'Remove goodrain.me from /etc/hosts manually on these nodes, or a later install may use the old address:\n%s\n' "$unchanged"
+echo 'No other Rainbond resources remain in the cluster, and every node is Ready'

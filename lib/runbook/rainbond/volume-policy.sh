@@ -8,7 +8,7 @@ policy_objects() { # [VALUE of the label]
 has_no_policy() {
   local left
   left=$(policy_objects '') || return 1
-  [ -z "$left" ] || { echo "still there: $left"; return 1; }
+  [ -z "$left" ] || { echo "not removed: $left"; return 1; }
 }
 redirects() { # DIGEST OBJECTS CLASS MODE: a dry run of the claim that rbd-worker creates
   local seen
@@ -18,5 +18,5 @@ redirects() { # DIGEST OBJECTS CLASS MODE: a dry run of the claim that rbd-worke
     "apiVersion": "v1", "kind": "PersistentVolumeClaim",
     "metadata": {"name": "manual0", "namespace": "rbd-system", "labels": {"service_id": "slipway"}},
     "spec": {"storageClassName": "local-path", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}') || return 1
-  [ "$seen" = "$3 $4" ] || { echo "a claim of an application gets $seen, expected $3 $4"; return 1; }
+  [ "$seen" = "$3 $4" ] || { echo "an application PersistentVolumeClaim gets $seen, expected $3 $4"; return 1; }
 }

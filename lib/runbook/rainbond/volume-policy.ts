@@ -100,7 +100,7 @@ export function rainbondVolumePolicy(target: RainbondTarget): Step | null {
       ...common,
       observe: `${functions}\nhas_no_policy > /dev/null 2>&1 || exit 1`,
       act: `${functions}\npolicy_objects | xargs -r kubectl delete --ignore-not-found`,
-      verify: `${functions}\nhas_no_policy >&2\necho 'New volumes of applications use ${localClass}'`,
+      verify: `${functions}\nhas_no_policy >&2\necho 'New application volumes use ${localClass}'`,
     });
   const apiVersion = policyApiVersion(plan);
   const spec = policySpec(storage);
@@ -128,6 +128,6 @@ export function rainbondVolumePolicy(target: RainbondTarget): Step | null {
     verify: `${functions}
 ${waitFor}
 wait_for 90 'the admission policy' ${works}
-echo ${quote(`New volumes of applications use StorageClass ${storage.name}`)}`,
+echo ${quote(`New application volumes use StorageClass ${storage.name}`)}`,
   });
 }

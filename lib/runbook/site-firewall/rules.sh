@@ -12,7 +12,7 @@ firewall_is_open() {
   local name
   for name in firewalld ufw; do
     [ -n "$(firewall_state $name)" ] || continue
-    if ! grep -qsxF "$members" /etc/slipway/site-firewall/members || ! "${name}_is_open"; then echo "$name lacks the cluster's rules"; return 1; fi
+    if ! grep -qsxF "$members" /etc/slipway/site-firewall/members || ! "${name}_is_open"; then echo "$name is missing the cluster's rules"; return 1; fi
   done
 }
 open_firewall() {
@@ -20,7 +20,7 @@ open_firewall() {
   mkdir -p /etc/slipway/site-firewall
   for name in firewalld ufw; do
     [ -n "$(firewall_state $name)" ] || continue
-    echo "$name: all ports for $members; $public_ports for anyone${admin_ports:+; $admin_ports for $admins}"
+    echo "$name: allowing all ports for $members; $public_ports for any source${admin_ports:+; $admin_ports for $admins}"
     "${name}_open"
   done
   echo "$members" > /etc/slipway/site-firewall/members

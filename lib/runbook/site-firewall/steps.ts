@@ -47,7 +47,7 @@ firewall_is_open > /dev/null || exit 1`,
 firewall_is_open > /dev/null || open_firewall${watched ? `\nsystemctl enable --now --quiet ${watch}` : ''}`,
       verify: `${rules}
 firewall_is_open >&2
-echo 'The firewall admits the cluster'`,
+echo 'The firewall allows cluster traffic'`,
       deadlineSeconds: { act: 600 },
       estimateSeconds: 8,
     });

@@ -4,4 +4,4 @@
 
 for address in $addresses; do etcd_votes "$address" || true; done
 member=$(member_to_ask)
-etcd_votes "$member" > /dev/null || echo 'etcd has no quorum: the snapshot may lack the last moments before it was lost'
+etcd_votes "$member" > /dev/null || echo 'etcd has no quorum: the snapshot may be missing the last writes before quorum was lost'

@@ -13,6 +13,6 @@ member_to_ask() {
   for address in $addresses; do
     if etcd_ask "$address" maintenance/status '{}' > /dev/null; then echo "$address"; return 0; fi
   done
-  echo "No member of etcd answers; asked: $addresses" >&2
+  echo "No etcd member is responding; tried: $addresses" >&2
   return 1
 }
