@@ -17,8 +17,8 @@ export const drain = (node: string, version: string, { alone, forced }: Accepted
   act: script('drain', { node, version, seconds, alone: alone.join(' '), forced: forced.join(' ') }),
   verify: `${scriptFile('lib/operations/remove-host/pods-here.sh', { node })}
 left=$(pods_here) || exit 1
-[ -z "$left" ] || { echo "still there: $left" >&2; exit 1; }
-echo ${quote(`Only pods that belong to the node itself are left on ${node}`)}`,
+[ -z "$left" ] || { echo "Pods still on the node: $left" >&2; exit 1; }
+echo ${quote(`${node} is drained: only node-bound pods, such as DaemonSet and static pods, remain`)}`,
   deadlineSeconds: { act: seconds + 120 },
   estimateSeconds: 30,
 });
@@ -35,7 +35,7 @@ has_version > /dev/null || exit 1`,
     act: script('return', { node, version }),
     verify: `${look}
 ${stillHolds('has_version')}
-echo ${quote(`${node} is Ready with ${version}`)}`,
+echo ${quote(`${node} is Ready with kubelet ${version}`)}`,
     deadlineSeconds: { act: 360 },
     estimateSeconds: 5,
   };

@@ -68,7 +68,7 @@ openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $4.k
   });
 
   test('changes nothing where another plan made the authority', () => {
-    expect(renewed('cd')).toEqual({ exitCode: 1, said: expect.stringContaining('is not the one that this plan') });
+    expect(renewed('cd')).toEqual({ exitCode: 1, said: expect.stringContaining('not installed by this plan') });
     expect(read('etc/kubernetes/pki/apiserver-etcd-client.crt')).toBe('old');
   });
 });
@@ -256,7 +256,7 @@ describe('an upgrade', () => {
 
   test('goes back to the etcd of before when the new one does not come up', () => {
     expect(patched('3.6.8')).toEqual({
-      ...{ exitCode: 1, said: expect.stringContaining('etcd:3.6.8-0 starts again') },
+      ...{ exitCode: 1, said: expect.stringMatching(/Rolling back to \S*etcd:3\.6\.8-0\./) },
       manifest: '    image: registry.example:5000/etcd:3.6.8-0\n',
     });
   });

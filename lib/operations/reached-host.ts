@@ -30,6 +30,6 @@ export async function chosenHost(all: PlanHost[], name: string): Promise<PlanHos
   const problems = await Promise.all(all.map((host) => reach(host).catch(String)));
   // Where none does, a run on the first says why.
   const host = all[problems.indexOf('')] ?? all[0];
-  if (!host) throw new Error('the plan was installed without such a host');
+  if (!host) throw new Error('the installed plan has no suitable host for this operation');
   return host;
 }

@@ -32,7 +32,7 @@ export function storageForgetsHost({ storage }: Plan, node: string): Draft[] {
       action: 'storage-forget-host',
       observe: `${functions}\nstorage_forgot_host > /dev/null || exit 1`,
       act: `${functions}\n${waitFor}\nwait_for 600 'the storage to release the host' forget_host`,
-      verify: `${functions}\n${stillHolds('storage_forgot_host')}\necho "The storage no longer has $node"`,
+      verify: `${functions}\n${stillHolds('storage_forgot_host')}\necho "Removed $node from the storage cluster"`,
       deadlineSeconds: { act: 720 },
       estimateSeconds: 10,
     },

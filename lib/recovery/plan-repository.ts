@@ -80,7 +80,7 @@ async function verify(planId: string): Promise<void> {
       'backup-damaged',
       repository.location,
       gone
-        .map(({ id, at }) => `${new Date(at).toISOString()} is ${broken.includes(id) ? 'incomplete' : 'gone'}`)
+        .map(({ id, at }) => `${new Date(at).toISOString()} is ${broken.includes(id) ? 'incomplete' : 'missing'}`)
         .join(', '),
     );
 }

@@ -44,7 +44,7 @@ test('restic comes from the bundle once', async () => {
 
 test('a changed file is refused', async () => {
   const refused = fromBundle({ [name]: Buffer.concat([archive, Buffer.of(0)]), 'sha256sums.txt': sums });
-  await expect(refused).rejects.toThrow(/backup-no-restic.*wrong checksum/);
+  await expect(refused).rejects.toThrow(/backup-no-restic.*checksum mismatch/);
   expect(existsSync(resticPath())).toBe(false);
 });
 

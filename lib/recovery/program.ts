@@ -55,7 +55,7 @@ async function fromBundle(folder: string): Promise<string> {
   const listed = 'files' in sums ? sums.files.find((file) => file.path === wanted.path) : undefined;
   const file = path.join(folder, wanted.path);
   if (!listed || !existsSync(file)) throw missing(`not in the bundle ${folder}`);
-  if ((await sha256Of(createReadStream(file))) !== listed.sha256) throw missing(`wrong checksum in ${folder}`);
+  if ((await sha256Of(createReadStream(file))) !== listed.sha256) throw missing(`checksum mismatch in ${folder}`);
   return file;
 }
 
@@ -87,10 +87,10 @@ async function unpack(archive: string, program: string): Promise<void> {
       );
       if (!unpacked) continue;
       await writeFile(half, unpacked.stdout, { mode: 0o755, flush: true });
-      if (!(await isUsable(half))) throw missing(`it doesn't run in ${path.dirname(program)}`);
+      if (!(await isUsable(half))) throw missing(`the binary cannot be executed in ${path.dirname(program)}`);
       return await rename(half, program);
     }
-    throw missing('neither bzip2 nor python3 could unpack it');
+    throw missing('neither bzip2 nor python3 could decompress the archive');
   } finally {
     await rm(half, { force: true });
   }

@@ -69,7 +69,8 @@ export async function withRestic<T>(
   });
   const abort = () => stop(signal.reason);
   signal.addEventListener('abort', abort);
-  const late = () => stop(new BackupFailure('backup-unreachable', location, `no answer in ${pageDeadlineMs / 1000} s`));
+  const late = () =>
+    stop(new BackupFailure('backup-unreachable', location, `no response within ${pageDeadlineMs / 1000} s`));
   // `init` follows an answer of the target, and makes 256 folders one round trip at a time.
   const deadline = patient || command[0] === 'init' ? undefined : setTimeout(late, pageDeadlineMs);
 

@@ -86,7 +86,7 @@ function clusterWell(context: Context, joining: Target[]): Step {
     verify: `${scriptFile('lib/operations/upgrade-kubernetes/gate.sh', gateOf(context, ...joining))}
 ${waitFor}
 wait_for 60 'all control planes' gate
-echo 'All control planes are well'`,
+echo 'All control planes are healthy'`,
     outputs: [caCertHash],
     estimateSeconds: 2,
   });

@@ -6,6 +6,6 @@ unused() {
   local unit stamps=/var/lib/slipway/stamps
   [ ! -e /etc/kubernetes/kubelet.conf ] || only_mine $stamps/join-begun
   for unit in docker crio k3s k3s-agent rke2-server rke2-agent $([ -f $stamps/container-runtime ] || echo containerd); do
-    ! systemctl is-active --quiet "$unit" || { echo "$unit runs on this host, needed: a host without a container runtime. Remove it, then retry" >&2; return 1; }
+    ! systemctl is-active --quiet "$unit" || { echo "$unit is running on this host, but a new host must not have a container runtime. Remove $unit, then retry" >&2; return 1; }
   done
 }

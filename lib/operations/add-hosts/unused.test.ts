@@ -13,5 +13,5 @@ test('a bare host is taken', () => {
 test.each(['docker', 'containerd', 'k3s'])('a host on which %s runs is refused, and told why', (unit) => {
   const end = look(unit);
   expect(end.exitCode).toBe(1);
-  expect(JSON.stringify(end)).toContain(`${unit} runs on this host`);
+  expect(JSON.stringify(end)).toContain(`${unit} is running on this host`);
 });

@@ -36,5 +36,5 @@ test('another member is asked when the own one is away, and none at all is an er
   expect(String(stderr)).toBe(`https://${first}\n`);
   const none = spawnSync('bash', ['-s'], { input: gateway(plan.hosts.map(internalAddressOf)) + step?.keeps?.read });
   expect(none.status).not.toBe(0);
-  expect(String(none.stderr)).toContain(`No member of etcd answers; asked: ${own} ${first}`);
+  expect(String(none.stderr)).toContain(`No etcd member is responding; tried: ${own} ${first}`);
 });

@@ -68,7 +68,7 @@ test('the member that writes is copied when it is alone, and without any the err
   expect(String(read(cluster({ a: 'PRIMARY', b: '-' })).stderr)).toContain('asked a');
   const none = read(cluster({}));
   expect(none.status).not.toBe(0);
-  expect(String(none.stderr)).toContain('No MySQL server answers');
+  expect(String(none.stderr)).toContain('No MySQL server is responding');
 });
 
 test('without a majority the member with the most transactions is copied', () => {

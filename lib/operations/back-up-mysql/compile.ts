@@ -23,10 +23,10 @@ export function backupStep(
     act: `${script('complete')}
 ${script('member')}
 member=$(member_to_copy)
-echo "MySQL of $(kubectl -n slipway-database get pod "$member" -o 'jsonpath={.spec.nodeName}') is copied"`,
+echo "Backing up MySQL on $(kubectl -n slipway-database get pod "$member" -o 'jsonpath={.spec.nodeName}')"`,
     verify: `${script('member')}
 member_to_copy > /dev/null
-echo 'A member of MySQL can be copied'`,
+echo 'A MySQL member is available for the backup'`,
     outputs: [
       {
         id: 'mysql-gtid',

@@ -22,7 +22,7 @@ SELECT 'held';
 SQL
 said=
 while [ "$said" != held ]; do
-  read -r said <&"${holder[0]}" || { echo 'MySQL did not hold still for the backup' >&2; exit 1; }
+  read -r said <&"${holder[0]}" || { echo 'Could not acquire the MySQL backup lock' >&2; exit 1; }
   case $said in ERROR*) echo "$said" >&2 ;; esac
 done
 
@@ -37,7 +37,7 @@ accounts() {
 statements() {
   local databases
   databases=$(ask -e "SELECT schema_name FROM information_schema.schemata WHERE schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') ORDER BY schema_name")
-  [ -n "$databases" ] || { echo 'This MySQL has no databases' >&2; return 1; }
+  [ -n "$databases" ] || { echo 'This MySQL server has no databases to back up' >&2; return 1; }
   mapfile -t databases <<< "$databases"
   # A member that only reads has every event switched off, and would say so to the one that loads it.
   mysqldump "${options[@]}" --single-transaction --set-gtid-purged=OFF --no-tablespaces --routines --events --add-drop-database --skip-add-locks \

@@ -24,6 +24,6 @@ export async function installedWithMysql(
   }
   const { plan, revision } = installed;
   const host = onExistingCluster(plan) ? runnerOf(plan) : await chosenControlPlane(plan, asked);
-  if (!host) throw new Error(`plan ${planId} was installed without a host that asks its cluster`);
+  if (!host) throw new Error(`plan ${planId} was installed without a host that can run kubectl`);
   return { plan, revision, runner: clusterRunner(plan, host), refusal: null };
 }

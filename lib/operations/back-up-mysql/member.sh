@@ -17,6 +17,6 @@ member_to_copy() {
     gtids=$(sql "$pod" <<< "SELECT REPLACE(@@gtid_executed, '\n', '')") || return 1
     newest=$pod
   done
-  [ -n "$newest" ] || { echo 'No MySQL server answers: nothing can be backed up' >&2; return 1; }
+  [ -n "$newest" ] || { echo 'No MySQL server is responding, so no backup can be created' >&2; return 1; }
   echo "$newest"
 }

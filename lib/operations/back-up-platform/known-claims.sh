@@ -6,6 +6,6 @@
 bound=$(kubectl get persistentvolumeclaims --all-namespaces -o 'jsonpath={range .items[?(@.status.phase=="Bound")]}{.metadata.namespace}/{.metadata.name} {.metadata.ownerReferences[*].kind}{"\n"}{end}')
 while read -r claim owner; do
   [[ -z $claim || $owner == Pod || " $known " == *" $claim "* ]] ||
-    { echo "Claim $claim is newer than this run, so the backup would lack its data. Start a new backup" >&2; exit 1; }
+    { echo "Claim $claim was bound after this run was created, so its data would be missing from the backup. Start a new backup" >&2; exit 1; }
 done <<< "$bound"
-echo 'The run covers every bound claim'
+echo 'All bound claims are accounted for'

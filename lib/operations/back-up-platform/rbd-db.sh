@@ -25,4 +25,4 @@ dump_rbd_db() {
 load_rbd_db() { gzip -dc | in_rbd_db mysql --binary-mode --max-allowed-packet=1G; }
 
 # Fails without the console's tables.
-count_accounts() { in_rbd_db mysql -N -e "SELECT CONCAT(COUNT(*), ' accounts in the console') FROM console.user_info" < /dev/null; }
+count_accounts() { in_rbd_db mysql -N -e "SELECT CONCAT(COUNT(*), ' Rainbond console accounts') FROM console.user_info" < /dev/null; }

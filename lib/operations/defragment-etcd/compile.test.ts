@@ -35,7 +35,7 @@ ${step?.act}`,
 test('each member is defragmented once, the leader last', () => {
   const { status, stdout, stderr } = run({ full: false });
   expect(String(stderr).trim().split('\n')).toEqual(['defragment 2', 'defragment 3', 'defragment 1']);
-  expect(String(stdout)).not.toContain('full');
+  expect(String(stdout)).not.toMatch(/full|NOSPACE/);
   expect(status).toBe(0);
 });
 
@@ -43,8 +43,8 @@ test('a full database is compacted first, and then takes writes again', () => {
   const { status, stdout, stderr } = run();
   const said = String(stderr).trim().split('\n');
   expect(said).toEqual(['compact "revision":"9"', 'defragment 2', 'defragment 3', 'defragment 1']);
-  expect(String(stdout)).toContain('has most of:\n1.2e+06 events\n40 pods\n');
-  expect(String(stdout)).toContain('The alarm of member 2 about a full database is taken back');
+  expect(String(stdout)).toContain('with the most objects:\n1.2e+06 events\n40 pods\n');
+  expect(String(stdout)).toContain('Cleared the NOSPACE alarm of member 2');
   expect(String(stdout)).toContain(`${members[1]}: 300 MB before, 300 MB now`);
   expect(status).toBe(0);
 });
@@ -52,6 +52,6 @@ test('a full database is compacted first, and then takes writes again', () => {
 test('none is touched while another one doesn’t vote', () => {
   const { status, stderr } = run({ deaf: members[2] });
   expect(status).not.toBe(0);
-  expect(String(stderr)).toContain(`etcd at ${members[2]} does not answer`);
+  expect(String(stderr)).toContain(`etcd at ${members[2]} is not responding`);
   expect(String(stderr)).not.toContain('defragment ');
 });

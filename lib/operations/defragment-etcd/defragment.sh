@@ -28,28 +28,28 @@ next_of() { # ADDRESS…: the first that doesn't lead; the leader when it is the
 }
 
 asked=${addresses%% *}
-wait_for 120 'all members of etcd' all_vote
+wait_for 120 'all etcd members' all_vote
 if [ -n "$(full)" ]; then
-  echo 'The database of etcd is full: old versions of its objects are dropped first'
-  slowly "$asked" kv/compaction "{\"revision\":\"$(number "$asked" revision)\",\"physical\":true}" || echo 'That was done before'
-  echo 'What the cluster has most of:'
+  echo 'The etcd database is full. Compacting old revisions first'
+  slowly "$asked" kv/compaction "{\"revision\":\"$(number "$asked" revision)\",\"physical\":true}" || echo 'Compaction skipped: this revision is probably compacted already'
+  echo 'Resources with the most objects:'
   kubectl get --raw /metrics 2> /dev/null | sed -nE 's/^apiserver_(storage|resource)_objects\{.*resource="([^"]*)".*\} ([0-9.e+]+).*/\3 \2/p' | sort -u | sort -gr | head -n 6 || true
 fi
 read -r -a left <<< "$addresses"
 while [ ${#left[@]} -gt 0 ]; do
-  wait_for 120 'all members of etcd' all_vote
+  wait_for 120 'all etcd members' all_vote
   next=$(next_of "${left[@]}")
   before=$(number "$next" dbSize)
   slowly "$next" maintenance/defragment '{}'
-  wait_for 120 "the member of $next" etcd_votes "$next"
+  wait_for 120 "the etcd member at $next" etcd_votes "$next"
   echo "$next: $((before / 1000000)) MB before, $(($(number "$next" dbSize) / 1000000)) MB now"
   rest=()
   for address in "${left[@]}"; do [ "$address" = "$next" ] || rest+=("$address"); done
   left=(${rest[@]+"${rest[@]}"})
 done
 
-# A full database refuses writes until its alarm is taken back, also when it has space again.
+# etcd rejects writes until the NOSPACE alarm is cleared, even after space is freed.
 full | while read -r member; do
   etcd_ask "$asked" maintenance/alarm "{\"action\":\"DEACTIVATE\",\"memberID\":\"$member\",\"alarm\":\"NOSPACE\"}" > /dev/null
-  echo "The alarm of member $member about a full database is taken back"
+  echo "Cleared the NOSPACE alarm of member $member"
 done

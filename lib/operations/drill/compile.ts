@@ -22,7 +22,8 @@ function turnOf(layout: Layout, model: AvailabilityModel, host: Target, seconds:
   const bystander = hosts.find((each) => each !== host && (each.worker || !each.controlPlane));
   const index = plan.hosts.findIndex(({ name }) => name === host.name);
   const planned = plan.hosts[index];
-  if (!observer || !bystander || !planned) throw new Error(`the cluster can't do without ${host.name}`);
+  if (!observer || !bystander || !planned)
+    throw new Error(`the cluster has too few other hosts for a drill on ${host.name}`);
   const turn = { host, runner: observer, phase };
   const whole = wholeCheck(layout);
   const recorder = scriptFile('lib/operations/drill/recorder.sh', { folder });

@@ -39,7 +39,7 @@ judge() { # NAME PREDICTED CUT BACK
     END {
       timed = predicted ~ /^[0-9.]+$/
       if (!before || (acknowledged != "null" && lost == "null")) { result = "unmeasured"; why = "the probe has no usable data" }
-      else if (lost != "null" && lost > 0) { result = "lost-writes"; why = lost " of " acknowledged " acknowledged writes are lost" }
+      else if (lost != "null" && lost > 0) { result = "lost-writes"; why = lost " of " acknowledged " acknowledged writes were lost" }
       else if (late <= tail / 3) result = timed && during > predicted + tolerance ? "slow" : "recovered"
       else if (predicted == "stays-down") result = "down-as-predicted"
       else if (timed && predicted + (predicted < 30 ? predicted : 30) + tolerance > back - cut - tail) result = "too-short"
@@ -55,7 +55,7 @@ evaluate() {
   local cut back each
   : > failures
   read -r cut back <<< "$(outages host | awk '$2 - $1 > longest { longest = $2 - $1; found = $0 } END { print found }')"
-  [ -n "$cut" ] || { echo "$host was reachable all the time" >&2; return 1; }
+  [ -n "$cut" ] || { echo "$host remained reachable throughout the drill" >&2; return 1; }
   for each in $predictions; do judge "${each%=*}" "${each#*=}" "$cut" "$back"; done 2> summary > judged
   awk -v host="$host" -v observer="$observer" -v planned="$planned" -v cut="$cut" -v back="$back" -v version="$(cat version)" \
     -v stopped="$(cat stopped-at)" -v whole="$(cat whole-at 2> /dev/null)" '

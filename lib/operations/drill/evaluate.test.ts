@@ -99,7 +99,7 @@ test('a fault that ended early stops the run and proves nothing', () => {
 });
 
 test('a fault without effect gives no result', () => {
-  expect(() => evaluated({ api: { predicted: 0 } }, { lasted: 0 })).toThrow('reachable all the time');
+  expect(() => evaluated({ api: { predicted: 0 } }, { lasted: 0 })).toThrow('remained reachable throughout the drill');
 });
 
 test('a drill is incomplete until each of its hosts is measured', () => {

@@ -55,7 +55,7 @@ start_probes() {
     samplers+=($!)
   done
   poll 300 all_steady || { echo "The host was not cut off, because $(tail -n 1 all_steady.state) $(last_warning "$namespace")"; return 1; }
-  echo "All probes succeed: $probes"
+  echo "All probes are passing: $probes"
 }
 
 follow_fault() {
@@ -75,10 +75,10 @@ collect() {
   date +%s.%3N > stopped-at
   stop_samplers
   for name in $probes; do
-    wait_for 60 "the samples of the $name probe" fetch_samples "$name" || : > "$name.samples"
+    wait_for 60 "the $name probe samples" fetch_samples "$name" || : > "$name.samples"
     has "${name}_stored" || continue
     touch "$name.writes"
-    wait_for 60 "the writes of the $name probe" read_stored "$name" || true
+    wait_for 60 "the $name probe writes" read_stored "$name" || true
   done
 }
 read_stored() { "$1_stored" > "$1.found" && mv "$1.found" "$1.stored"; }

@@ -33,7 +33,7 @@ start_recorder() {
 }
 
 await_recorder() {
-  [ -e "$folder/log" ] || { echo 'The measurements are gone, because this host has restarted. Start a new drill' >&2; return 1; }
+  [ -e "$folder/log" ] || { echo 'The measurements were lost because this host rebooted. Start a new drill' >&2; return 1; }
   follow_until end-of-service
   systemctl reset-failed $unit 2> /dev/null || true
   [ -e "$folder/result.json" ] || { echo 'The probes recorded no result. Start a new drill' >&2; return 1; }

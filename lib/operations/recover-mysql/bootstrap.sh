@@ -12,14 +12,14 @@ still_missing() {
   for address in $missing; do
     # shellcheck disable=SC2016
     answer=$(in_keeper 30 "$seed_pod" bash -c 'timeout 5 mysql --defaults-file=/run/mysqld/replication.cnf --ssl-mode=REQUIRED -h "$0" -P "$MYSQL_PORT" -N -e "SELECT 1" 2> /dev/null || true' "$address")
-    [ "$answer" != 1 ] || changed "The member at $address answers again"
+    [ "$answer" != 1 ] || changed "The member at $address is reachable again"
   done
 }
 
 seen=$(survey)
 echo "$seen"
-if has_majority "$seen"; then echo 'The group has a majority again'; exit 0; fi
-if [ -z "$missing$diverged" ]; then echo 'All members answer and agree, so their keepers start the group'; exit 0; fi
+if has_majority "$seen"; then echo 'The MySQL group has quorum again'; exit 0; fi
+if [ -z "$missing$diverged" ]; then echo 'All members are reachable and their transactions are consistent, so the keeper containers will start the group automatically'; exit 0; fi
 seed_pod=$(pod_on "$seed")
 still_missing
 for node in $seed $followers $diverged; do
@@ -27,12 +27,12 @@ for node in $seed $followers $diverged; do
   # the keeper may be stopping it at this moment
   for try in {1..30}; do
     if query "$pod" 'STOP GROUP_REPLICATION' 300; then break; fi
-    [ "$try" != 30 ] || changed "MySQL on $node does not leave its old group"
+    [ "$try" != 30 ] || changed "Could not stop Group Replication on $node"
     sleep 3
   done
 done
 newest=$(query "$seed_pod" "SELECT $transactions")
-[ -n "$newest" ] || changed "MySQL on $seed is empty"
+[ -n "$newest" ] || changed "MySQL on $seed has no transactions"
 for node in $followers; do
   contained=$(query "$(pod_on "$node")" "SELECT GTID_SUBSET($transactions, '$newest')")
   [ "$contained" = 1 ] || changed "$node has transactions that $seed lacks"
@@ -45,7 +45,7 @@ for node in $seed $followers; do query "$(pod_on "$node")" "SET GLOBAL gtid_purg
 # One that returned just now may have compared transactions before the marker was set.
 still_missing
 
-echo "Starting the group on $seed with $newest"
+echo "Bootstrapping the group on $seed with GTID set $newest"
 status=0
 query "$seed_pod" 'SET GLOBAL group_replication_bootstrap_group = ON; START GROUP_REPLICATION' 300 || status=$?
 query "$seed_pod" 'SET GLOBAL group_replication_bootstrap_group = OFF' 60

@@ -9,7 +9,7 @@
 foreign() {
   local left
   left=$(awk 'index($2, "/var/lib/kubelet/") == 1 && ($3 ~ /^(nfs|ceph|cifs|fuse|glusterfs)/ || $2 ~ /kubernetes\.io~csi|kubernetes\.io\/csi/) { print $2 }' /proc/self/mounts)
-  [ -z "$left" ] || { echo "mounted: ${left//$'\n'/, }"; return 1; }
+  [ -z "$left" ] || { echo "still mounted: ${left//$'\n'/, }"; return 1; }
 }
 wait_for 120 'volumes to be unmounted' foreign
 if [ -f /etc/kubernetes/admin.conf ] && cmp -s /root/.kube/config /etc/kubernetes/admin.conf; then rm -f /root/.kube/config; fi

@@ -52,7 +52,7 @@ describe('a member of MySQL’s group', () => {
   test('stays when another one has left the group since the review', () => {
     const { exitCode, said } = act('node-1=True node-2=False node-3=True');
     expect(exitCode).toBe(1);
-    expect(said).toContain('MySQL on node-2 is not in its group');
+    expect(said).toContain('MySQL on node-2 is not a ready group member');
     expect(said).not.toContain('label');
   });
 });
@@ -82,7 +82,7 @@ test('the next control plane gets the marks with which an install begins, if the
 test('what was accepted is part of the runbook: a pod that came later has to be accepted, too', () => {
   const cordon = (alone: string[]) =>
     removal('remove-host', 'node-1', { alone }).steps.find(({ action }) => action === 'remove-cordon')?.act;
-  expect(cordon(['default/a'])).toContain('pod default/a is lost');
+  expect(cordon(['default/a'])).toContain('pod default/a will be deleted');
   expect(cordon(['default/a'])).not.toBe(cordon(['default/a', 'default/b']));
 });
 

@@ -153,10 +153,10 @@ ${script('verify', {
       phase: 'verify',
       needs: remaining.map(({ id }) => id),
       observe: 'exit 1',
-      act: "echo 'Looking at the cluster without the host'",
+      act: "echo 'Checking the cluster after the removal'",
       verify: `${proof}
 wait_for 120 'the cluster' proved
-echo ${quote(`The cluster is whole without ${host.name}`)}`,
+echo ${quote(`The cluster is healthy without ${host.name}`)}`,
       deadlineSeconds: { act: 120, verify: 180 },
       estimateSeconds: 3,
     }),
@@ -201,14 +201,14 @@ type Draft = Omit<StepDraft, 'needs'>;
 /** Into the log goes also what was accepted: so the start is refused when that has changed since it was shown. */
 function cordon({ host, runner, gone, alone, forced, volumes }: Removal): Draft {
   const accepted = [
-    ...alone.map((pod) => `pod ${pod} is lost: no controller makes it again`),
-    ...forced.map((pod) => `pod ${pod} goes although its disruption budget never lets it`),
-    ...volumes.map((volume) => `volume ${volume} stays behind on ${host.name}`),
+    ...alone.map((pod) => `pod ${pod} will be deleted, and no controller will recreate it`),
+    ...forced.map((pod) => `pod ${pod} will be deleted although its PodDisruptionBudget never allows an eviction`),
+    ...volumes.map((volume) => `the data of volume ${volume} will be left on ${host.name}`),
   ];
   const look = `cordoned() {
   local found
   found=$(kubectl get node ${quote(host.name)} --ignore-not-found -o 'jsonpath={.metadata.name} {.spec.unschedulable}') || return 2
-  [ -z "$found" ] || [ "\${found##* }" = true ] || { echo 'pods may still start on ${host.name}'; return 1; }
+  [ -z "$found" ] || [ "\${found##* }" = true ] || { echo '${host.name} is still schedulable'; return 1; }
 }`;
   return {
     action: 'remove-cordon',
@@ -220,7 +220,7 @@ cordoned > /dev/null || exit $?`,
 kubectl cordon ${quote(host.name)}`,
     verify: `${look}
 cordoned >&2 || exit 1
-echo 'No new pod starts on ${host.name}'`,
+echo '${host.name} is cordoned'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   };
@@ -243,8 +243,8 @@ left=$(pods_here) || exit 3
     }),
     verify: `${look}
 left=$(pods_here) || exit 1
-[ -z "$left" ] || { echo "still there: $left" >&2; exit 1; }
-echo 'Only pods that belong to the node itself are left on ${host.name}'`,
+[ -z "$left" ] || { echo "Pods still on the node: $left" >&2; exit 1; }
+echo '${host.name} is drained: only node-bound pods, such as DaemonSet and static pods, remain'`,
     deadlineSeconds: { act: drainSeconds + 120 },
     estimateSeconds: 60,
   };
@@ -255,10 +255,10 @@ function releaseAddresses(host: PlanHost, instances: ReturnType<typeof instances
   const addresses = instances.map(({ vip }) => vip.address);
   const look = `released() {
   local address
-  ! systemctl is-active --quiet keepalived || { echo 'Keepalived runs'; return 1; }
-  ! systemctl is-enabled --quiet keepalived 2> /dev/null || { echo 'Keepalived starts with the host'; return 1; }
+  ! systemctl is-active --quiet keepalived || { echo 'Keepalived is still running'; return 1; }
+  ! systemctl is-enabled --quiet keepalived 2> /dev/null || { echo 'Keepalived is still enabled at boot'; return 1; }
   for address in ${addresses.join(' ')}; do
-    [[ "$(ip -4 -o address)" != *" $address/"* ]] || { echo "$address is still here"; return 1; }
+    [[ "$(ip -4 -o address)" != *" $address/"* ]] || { echo "$address is still assigned to this host"; return 1; }
   done
 }`;
   const api = instances.find(({ name }) => name === 'kubernetes')?.vip.address;
@@ -271,17 +271,17 @@ released > /dev/null || exit 1`,
     act: `${look}
 ${waitFor}
 systemctl disable --now --quiet keepalived
-wait_for 20 'the virtual addresses to leave' released`,
+wait_for 20 'the virtual IPs to be released' released`,
     verify: `${look}
 ${waitFor}
 released >&2 || exit 1
 ${
   api
-    ? `served() { curl -skf --noproxy '*' -o /dev/null -m 2 https://${api}:6443/readyz || { echo '${api} does not answer'; return 1; }; }
-wait_for 60 'another host to answer at ${api}' served`
+    ? `served() { curl -skf --noproxy '*' -o /dev/null -m 2 https://${api}:6443/readyz || { echo 'the API server at ${api} is not ready'; return 1; }; }
+wait_for 60 'another host to serve ${api}' served`
     : ''
 }
-echo 'Other hosts hold' ${quote(addresses.join(' and '))}`,
+echo 'Virtual IPs released to other hosts:' ${quote(addresses.join(' and '))}`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 3,
   };
@@ -292,7 +292,7 @@ function freeOf(host: PlanHost, endpoint: string): Draft {
   const look = `released() {
   local address
   address=$(getent ahostsv4 ${quote(endpoint)} | awk '{ print $1; exit }')
-  [[ -z "$address" || "$(ip -4 -o address)" != *" $address/"* ]] || { echo ${quote(`${host.name} holds the API's address ${endpoint}. Slipway didn't set that up: let another control plane hold it (Keepalived, kube-vip), then retry`)}; return 1; }
+  [[ -z "$address" || "$(ip -4 -o address)" != *" $address/"* ]] || { echo ${quote(`${host.name} has the API endpoint address ${endpoint}, which Slipway does not manage. Move the address to another control plane (Keepalived, kube-vip), then retry`)}; return 1; }
 }`;
   return {
     action: 'remove-addresses',
@@ -326,7 +326,7 @@ member=$(member_of ${address}) || exit 3
 ${waitFor}
 wait_for 60 'etcd' etcd_votes ${own}
 member=$(member_of ${address}) || exit 1
-[ -z "$member" ] || { echo "still a member: $member" >&2; exit 1; }
+[ -z "$member" ] || { echo "etcd still lists member $member" >&2; exit 1; }
 echo 'etcd has no member at ${address}'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 3,
@@ -346,9 +346,9 @@ function clean(plan: Plan, host: PlanHost, data: string): Draft {
 ! grep -q '^# slipway begin$' /etc/hosts || [ "$(sed -n '/^# slipway begin$/,/^# slipway end$/p' /etc/hosts | grep -vc '^#')" -le 1 ] || exit 1`,
     act: script('clean', { data, name: host.name, prefixes: clusterChains().join('|') }),
     verify: `for path in ${kubeletKubeconfig} ${manifests}/etcd.yaml ${member}; do
-  [ ! -e "$path" ] || { echo "$path is still there" >&2; exit 1; }
+  [ ! -e "$path" ] || { echo "$path still exists" >&2; exit 1; }
 done
-echo 'Kubernetes is off ${host.name}'`,
+echo 'Removed Kubernetes from ${host.name}'`,
     deadlineSeconds: { act: 600 },
     estimateSeconds: 20,
   };
@@ -367,15 +367,15 @@ function removeNode(host: PlanHost, runner: PlanHost): Draft {
 # Kubernetes would do the same a minute later, and StatefulSets go on only then
 kubectl delete pods --all-namespaces --field-selector ${quote(`spec.nodeName=${host.name}`)} --force --grace-period=0 --wait=false 2> /dev/null || true`,
     verify: `${look}
-[ -z "$node" ] || { echo "$node is still there" >&2; exit 1; }
+[ -z "$node" ] || { echo "$node still exists" >&2; exit 1; }
 ${waitFor}
 cleared() {
   local left
   left=$(kubectl get pods --all-namespaces --field-selector ${quote(`spec.nodeName=${host.name}`)} -o name) || return 1
-  [ -z "$left" ] || { echo "$(wc -l <<< "$left") pods are still known to be there"; return 1; }
+  [ -z "$left" ] || { echo "$(wc -l <<< "$left") pods are still assigned to the node"; return 1; }
 }
-wait_for 240 'Kubernetes to clear the pods of ${host.name}' cleared
-echo '${host.name} is no node of the cluster any more'`,
+wait_for 240 'Kubernetes to delete the pods on ${host.name}' cleared
+echo '${host.name} is no longer a node of the cluster'`,
     deadlineSeconds: { act: 120, verify: 270 },
     estimateSeconds: 5,
   };
@@ -394,8 +394,8 @@ export function beginHere(plan: Plan, first: PlanHost): Draft {
 ${look} || exit 1`,
     act: `[ ! -f ${stamps}/join-begun ] || cp ${stamps}/join-begun ${stamps}/kubeadm-init-begun
 cp ${ca} ${stamps}/kubeadm-init`,
-    verify: `${look} || { echo 'The marks of the first control plane are not here' >&2; exit 1; }
-echo 'Installs begin with ${first.name} from now on'`,
+    verify: `${look} || { echo 'The kubeadm-init marker files in ${stamps} are missing or do not match the cluster CA' >&2; exit 1; }
+echo 'Future installs use ${first.name} as the first control plane'`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   };
@@ -407,7 +407,7 @@ function forgetNames(host: PlanHost, other: PlanHost, gateway: string): Draft {
 same() {
   local file
   for file in /etc/hosts /var/lib/slipway/hosts; do
-    [ ! -f "$file" ] || cmp -s "$file" <(without_host "$file") || { echo "$file still names ${host.name}"; return 1; }
+    [ ! -f "$file" ] || cmp -s "$file" <(without_host "$file") || { echo "$file still lists ${host.name}"; return 1; }
   done
 }`;
   return {
@@ -419,7 +419,7 @@ same > /dev/null || exit 1`,
     act: script('others-names', parameters),
     verify: `${look}
 same >&2 || exit 1
-echo ${quote(`/etc/hosts does not name ${host.name}`)}`,
+echo ${quote(`/etc/hosts no longer lists ${host.name}`)}`,
     deadlineSeconds: { act: 120 },
     estimateSeconds: 1,
   };

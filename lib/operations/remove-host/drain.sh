@@ -29,7 +29,7 @@ own_budget_yields() {
 drain_began=$SECONDS
 empty() {
   local pods namespace name state kind said held='' ending=''
-  pods=$(pods_here) || { echo 'the API does not say which pods are there'; return 1; }
+  pods=$(pods_here) || { echo 'could not list the pods on the node'; return 1; }
   [ -n "$pods" ] || return 0
   while read -r namespace name state kind; do
     if [ "$state" = ending ]; then ending="$ending $namespace/$name"; continue; fi
@@ -45,14 +45,14 @@ empty() {
           kubectl -n "$namespace" delete pod "$name" --ignore-not-found --wait=false < /dev/null > /dev/null
           ending="$ending $namespace/$name"
         else
-          held="$held${held:+; }$namespace/$name is held back; budgets there that allow nothing now: $(budgets "$namespace")"
+          held="$held${held:+; }$namespace/$name cannot be evicted; PodDisruptionBudgets in its namespace that allow no disruptions: $(budgets "$namespace")"
         fi ;;
       *) held="$held${held:+; }$namespace/$name: $said" ;;
     esac
   done <<< "$pods"
   # the API is not asked more often than kubectl drain would
   sleep 2
-  if [ -n "$held" ]; then echo "$held"; else echo "ending:$ending"; fi
+  if [ -n "$held" ]; then echo "$held"; else echo "terminating:$ending"; fi
   return 1
 }
 
@@ -63,7 +63,7 @@ while read -r namespace name state kind; do
   case "$state $alone " in ending*|Succeeded*|Failed*|*" $namespace/$name "*) ;; *) unknown="$unknown $namespace/$name" ;; esac
 done <<< "$pods"
 if [ -n "$unknown" ]; then
-  echo "No controller makes these pods again, and their loss was not accepted:$unknown. Delete them and retry, or open the operation's page again and accept it there" >&2
+  echo "These pods have no controller to recreate them, and their deletion was not accepted:$unknown. Delete them and retry, or reopen the operation's page and accept their deletion" >&2
   exit 1
 fi
-wait_for "$seconds" "the pods of $node to leave" empty
+wait_for "$seconds" "the pods on $node to be evicted" empty

@@ -14,11 +14,11 @@ can_be_spared() {
   all=$(members) || return 1
   [[ $all == *" $node=True "* ]] || return 0
   for other in $others; do
-    [[ $all == *" $other=True "* ]] || { echo "$service on $other is not in its group: without $node it would stop"; return 1; }
+    [[ $all == *" $other=True "* ]] || { echo "$service on $other is not a ready group member, so removing $node would stop $service"; return 1; }
   done
 }
 has_left() {
   local all
   all=$(members) || return 3
-  [[ $all != *" $node="* ]] || { echo "$service still runs on $node"; return 1; }
+  [[ $all != *" $node="* ]] || { echo "$service is still running on $node"; return 1; }
 }

@@ -21,12 +21,12 @@ export function leaveGroup(
 has_left > /dev/null || exit $?`,
     act: `${functions}
 ${waitFor}
-wait_for 120 'the other members' can_be_spared
+wait_for 120 'the other group members' can_be_spared
 kubectl label node "$node" ${nodeLabel}-
 wait_for 120 'the member to stop' has_left`,
     verify: `${functions}
 has_left >&2 || exit 1
-echo "$service runs without $node"`,
+echo "$service no longer runs on $node"`,
     deadlineSeconds: { act: 300 },
     estimateSeconds: 10,
   };

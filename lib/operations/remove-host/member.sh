@@ -5,18 +5,18 @@
 
 member_of() {
   local all
-  all=$(etcd_members "$own") || { echo "etcd at $own does not tell its members"; return 1; }
+  all=$(etcd_members "$own") || { echo "could not get the member list from etcd at $own"; return 1; }
   awk -v url="https://$1:2380" '$4 == url' <<< "$all"
 }
 others_vote() {
   local all id role started url voters=0 healthy=0 silent='' said
-  all=$(etcd_members "$own") || { echo "etcd at $own does not tell its members"; return 1; }
+  all=$(etcd_members "$own") || { echo "could not get the member list from etcd at $own"; return 1; }
   while read -r id role started url; do
     [ -n "$id" ] && [ "$url" != "https://$1:2380" ] || continue
-    if [ "$role" = learner ]; then echo "the member at $url ($started) is still a learner"; return 1; fi
+    if [ "$role" = learner ]; then echo "the etcd member at $url ($started) is still a learner"; return 1; fi
     voters=$((voters + 1))
     url=${url#https://}
     if said=$(etcd_votes "${url%:*}"); then healthy=$((healthy + 1)); else silent="$silent; $said"; fi
   done <<< "$all"
-  [ "$healthy" -gt $((voters / 2)) ] || { echo "$healthy of the $voters other members vote, needed $((voters / 2 + 1))$silent"; return 1; }
+  [ "$healthy" -gt $((voters / 2)) ] || { echo "$healthy of the $voters other etcd members are healthy, but quorum requires $((voters / 2 + 1))$silent"; return 1; }
 }

@@ -62,7 +62,7 @@ export async function prepareRemoval(planId: string, form: Form): Promise<Prepar
         ...(voter && { voter }),
       },
       forced: gone ? [] : look.held.filter(isStuck).map(({ pod }) => pod),
-      volumes: look.volumes.map(({ name, claim }) => (claim ? `${name} of ${claim}` : name)),
+      volumes: look.volumes.map(({ name, claim }) => (claim ? `${name} (claim ${claim})` : name)),
     });
     const risks = risksOf(plan, host, gone, look);
     const against = refusedNow(plan, host, gone, look, reached);

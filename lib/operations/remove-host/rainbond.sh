@@ -11,14 +11,14 @@ forgotten() {
   local settings word
   settings=$(kubectl -n "$namespace" get rainbondclusters.rainbond.io -o 'go-template={{range .items}}{{with .spec}}{{range .nodesForGateway}}{{.name}} {{end}}{{range .nodesForChaos}}{{.name}} {{end}}{{with .etcdConfig}}{{range .endpoints}}{{.}} {{end}}{{end}}{{end}}{{end}}') || return 3
   for word in $node $member; do
-    [[ " $settings " != *" $word "* ]] || { echo "the settings of Rainbond still name $word"; return 1; }
+    [[ " $settings " != *" $word "* ]] || { echo "the RainbondCluster resource still lists $word"; return 1; }
   done
 }
 gateways_serve() {
   local pods
   pods=$(kubectl -n "$namespace" get pods -l name=rbd-gateway -o 'jsonpath={range .items[*]}{.spec.nodeName}={.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 3
   [[ $(grep -c . <<< "$pods") -le $gateways && $(sort -u <<< "$pods" | grep -c '=True$') -ge $answering ]] ||
-    { echo "needed one ready gateway on each of $answering hosts, found: $(paste -sd ' ' <<< "$pods")"; return 1; }
+    { echo "expected one ready gateway pod on each of $answering hosts, found: $(paste -sd ' ' <<< "$pods")"; return 1; }
 }
 # Pods of the gateway list their hosts, and the operator would replace them for a shorter list: up to 6.9.5 all at once, and on full hosts other
 # pods take their places. It prefers the component's own list, in which a host that is gone does no harm.

@@ -6,9 +6,9 @@
 
 member=$(member_of "$address") || { echo "$member" >&2; exit 1; }
 if [ -z "$member" ]; then echo "etcd has no member at $address"; exit 0; fi
-wait_for 60 'the other members of etcd' others_vote "$address"
+wait_for 60 'the other etcd members' others_vote "$address"
 echo "Removing the etcd member $member"
 etcd_ask "$own" cluster/member/remove "{\"ID\":\"${member%% *}\"}" > /dev/null || {
-  echo 'etcd refused: it removes a member only while enough of the others are healthy. Start the hosts that are away, then retry' >&2
+  echo 'etcd rejected the removal: it removes a member only while enough other members are healthy. Start the etcd hosts that are down, then retry' >&2
   exit 1
 }

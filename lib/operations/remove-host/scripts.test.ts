@@ -132,7 +132,7 @@ kube-system etcd-node-3 Running Node
 `;
     const { status, stdout, asked } = drain(pods);
     expect(stdout).toContain(
-      'default/web-1 is held back; budgets there that allow nothing now: web (1 pods healthy, 1 needed)',
+      'default/web-1 cannot be evicted; PodDisruptionBudgets in its namespace that allow no disruptions: web (1 pods healthy, 1 needed)',
     );
     expect(status).toBe(0);
     expect(asked).toEqual(['evict web-1', 'evict web-1', 'evict web-1']);

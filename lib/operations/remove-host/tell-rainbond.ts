@@ -66,7 +66,7 @@ kubectl -n ${namespace} annotate --overwrite rbdcomponents.rainbond.io --all "sl
 ${waitFor}
 forgotten >&2 || exit 1
 wait_for 300 'the gateways' gateways_serve
-echo 'Rainbond no longer counts on ${host.name}'`,
+echo 'Removed ${host.name} from the Rainbond configuration'`,
     deadlineSeconds: { act: 120, verify: 330 },
     estimateSeconds: 20,
   };

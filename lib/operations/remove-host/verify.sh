@@ -10,12 +10,12 @@
 proved() {
   local found name member all
   found=$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
-  if grep -q "^$node=" <<< "$found"; then echo "$node is still a node"; return 1; fi
+  if grep -q "^$node=" <<< "$found"; then echo "node $node still exists"; return 1; fi
   read -r -a all <<< "$nodes"
   for name in "${all[@]}"; do grep -qxF -- "$name=True" <<< "$found" || { echo "node $name is not Ready"; return 1; }; done
   if [ -n "$own" ]; then
     member=$(member_of "$address") || { echo "$member"; return 1; }
-    [ -z "$member" ] || { echo "etcd still has the member $member"; return 1; }
+    [ -z "$member" ] || { echo "etcd still lists member $member"; return 1; }
     etcd_votes "$own" || return 1
   fi
   api_ready "$api" || return 1

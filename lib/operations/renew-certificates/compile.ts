@@ -104,7 +104,7 @@ ${waitFor}
 all_valid >&2 || exit 1
 [ ! -f ${pki}/etcd/server.crt ] || wait_for 300 etcd etcd_votes ${own}
 wait_for 300 'the API server' api_ready ${own}:6443
-echo 'This control plane works again'`,
+echo 'This control plane is healthy again'`,
     deadlineSeconds: { act: 300, verify: 630 },
     estimateSeconds: 60,
   });
@@ -147,7 +147,7 @@ kubelet_valid > /dev/null || exit 1`,
         verify: `${look}
 kubelet_valid >&2 || exit 1
 systemctl is-active --quiet kubelet || { echo 'kubelet is not active' >&2; exit 1; }
-echo 'The kubelet has a certificate that is valid'`,
+echo 'The kubelet client certificate is valid'`,
         deadlineSeconds: { act: 300 },
         estimateSeconds: 10,
       }),
@@ -171,7 +171,7 @@ export function copyForRainbond(plan: Plan, renewed: Step[]): Step[] {
       act: scriptFile('lib/operations/renew-certificates/rainbond-etcd.sh', { namespace, pki, secret: etcdSecretName }),
       verify: `stored=$(kubectl -n ${namespace} get secret ${etcdSecretName} -o 'jsonpath={.data.cert-file}') || exit 1
 [ "$stored" = "$(base64 -w 0 ${pki}/apiserver-etcd-client.crt)" ] || { echo 'Rainbond still has the old certificate' >&2; exit 1; }
-echo 'Rainbond has the new certificate for etcd'`,
+echo 'Rainbond has the new etcd client certificate'`,
       deadlineSeconds: { act: 1800 },
       estimateSeconds: 60,
     }),

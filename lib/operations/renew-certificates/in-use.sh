@@ -8,6 +8,6 @@ in_use() {
   local pki=/etc/kubernetes/pki port path
   while read -r port path; do
     [ -f "$pki/$path" ] || continue
-    [ "$(served "$1:$port")" = "$(of_file "$pki/$path")" ] || { echo "port $port does not serve $pki/$path"; return 1; }
+    [ "$(served "$1:$port")" = "$(of_file "$pki/$path")" ] || { echo "port $port is not serving the certificate $pki/$path"; return 1; }
   done <<< $'2379 etcd/server.crt\n6443 apiserver.crt'
 }

@@ -12,5 +12,5 @@ if [ -f $own ]; then
   rm -f $own ${kubelet_certificate%/*}/kubelet-client-*
 fi
 systemctl restart kubelet
-wait_for 240 'a new certificate of the kubelet' kubelet_valid
+wait_for 240 'a new kubelet client certificate' kubelet_valid
 rm -f $first

@@ -29,7 +29,7 @@ export function renewEtcdHosts(plan: Plan, phase: string, needs: string[]): Step
       verify: `${etcdFunctions}
 ${waitFor}
 ${asked.map(({ address }) => `wait_for 120 etcd etcd_votes ${address}`).join('\n')}
-${member ? served : ''}echo 'etcd answers to the new certificate'`,
+${member ? served : ''}echo 'etcd accepts the new certificate'`,
       deadlineSeconds: { act: 120, verify: 130 * asked.length },
       estimateSeconds: 3,
     });

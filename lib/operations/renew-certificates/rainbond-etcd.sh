@@ -19,5 +19,5 @@ ready() {
 # One at a time, so that those with several replicas answer all the while.
 for pod in $(users); do
   kubectl -n "$namespace" delete pod "$pod" --ignore-not-found
-  wait_for 180 'the pods of Rainbond' ready
+  wait_for 180 'the Rainbond pods' ready
 done

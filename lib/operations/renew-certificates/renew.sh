@@ -32,13 +32,13 @@ all_listen() { # and none is a process of before
 if openssl x509 -noout -checkend 0 -in /etc/kubernetes/pki/apiserver.crt > /dev/null; then
   wait_for 180 'the other control planes' well
   # One that is starting, such as after a reboot, has read the old certificates and has no port yet to be found by.
-  wait_for 120 'the components of this host' all_listen || true
+  wait_for 120 'the control plane components on this host' all_listen || true
 fi
 
 kept=/var/lib/slipway/certificates/$now
 (umask 077; mkdir -p "$kept")
 cp -a /etc/kubernetes/pki /etc/kubernetes/*.conf "$kept/"
-echo "The certificates of before are kept in $kept"
+echo "Backed up the previous certificates to $kept"
 renew_all
 root_kubeconfig
 
@@ -47,9 +47,9 @@ xargs -r kill <<< "${before[*]}" || true
 # Requests end within moments. Watches, and what it wants to tell an etcd that has stopped, would keep the API server for up to a minute.
 server=${before[kube-apiserver]}
 [ -z "$server" ] || timeout 5 tail --pid="$server" -s 0.2 -f /dev/null || kill -KILL "$server" || true
-wait_for 360 'the components to start again' all_listen
+wait_for 360 'the control plane components to restart' all_listen
 [ ! -f $manifests/etcd.yaml ] || wait_for 120 etcd etcd_votes "$own"
 wait_for 360 'the API server' api_ready "$own:6443"
-echo 'The components of this control plane run with the new certificates'
+echo 'The control plane components on this host restarted with the new certificates'
 # The newest copies only: each holds private keys.
 find /var/lib/slipway/certificates -mindepth 1 -maxdepth 1 -type d | sort | head -n -3 | xargs -r rm -rf

@@ -9,7 +9,7 @@
 kept=/var/lib/slipway/certificates/$(date -u +%Y%m%dT%H%M%SZ)
 (umask 077; mkdir -p "$kept")
 cp -a "$pki" /etc/kubernetes/*.conf "$kept/"
-echo "The certificates of before are kept in $kept"
+echo "Backed up the previous certificates to $kept"
 if ! kubelet_valid; then
   own=${kubelet_certificate%/*}/kubelet-client-$(date -u +%Y-%m-%d-%H-%M-%S).pem
   secret=$(mktemp -d /run/slipway-XXXXXX)

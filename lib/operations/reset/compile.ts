@@ -52,7 +52,7 @@ export function compileReset(plan: Plan, planId: string, hosts: PlanHost[], inst
     stage('reset-stop', () => ({
       act: script('stop', { addresses: addresses.join(' ') }),
       verify: `${waitFor}
-stopped() { ! systemctl is-active --quiet kubelet kubepods.slice || { echo 'the kubelet or a pod still runs: reboot the host, then retry'; return 1; }; }
+stopped() { ! systemctl is-active --quiet kubelet kubepods.slice || { echo 'the kubelet or a pod is still running: reboot the host, then retry'; return 1; }; }
 ! joined || wait_for 90 'pods to stop' stopped`,
     })),
     stage('reset-data', (host) => {
@@ -73,7 +73,7 @@ stopped() { ! systemctl is-active --quiet kubelet kubepods.slice || { echo 'the 
     })),
     stage('reset-release', () => ({
       act: `${functions}\nmay_reset\nrm -rf $stamps $state/{original,hosts,owner}`,
-      verify: `${absent('$stamps $state/owner')}\necho 'This host belongs to no plan'`,
+      verify: `${absent('$stamps $state/owner')}\necho 'This host no longer belongs to a plan'`,
     })),
   ];
   let needs: string[] = [];

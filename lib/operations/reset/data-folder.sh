@@ -9,17 +9,17 @@ release_data_folder() {
   # The disk's line is the first, and goes last.
   while read -r source point type _; do
     if [ "$type" != none ] && [ -n "$(find "$point/" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit)" ]; then
-      echo "$point has other files and stays mounted"
+      echo "$point contains other files, so it was not unmounted"
       continue
     fi
     if mountpoint -q "$point"; then
-      umount "$point" || { echo "$point is in use. Stop what uses it, then retry" >&2; return 1; }
+      umount "$point" || { echo "$point is in use. Stop the processes that use it, then retry" >&2; return 1; }
     fi
     rmdir "$point" 2> /dev/null || true
     if [ "$type" = none ]; then
       root=${source%/*}
       [[ $point != */artifacts ]] || rm -rf --one-file-system "$source"
-      [ ! -d "$source" ] || rmdir "$source" 2> /dev/null || echo "$source is not empty and stays"
+      [ ! -d "$source" ] || rmdir "$source" 2> /dev/null || echo "$source is not empty, so it was not deleted"
       if [ "$(ls -A "$root" 2> /dev/null)" = .slipway ]; then rm "$root/.slipway"; rmdir "$root"; fi
     fi
     table=$(awk -v point="$point" '!($2 == point && $4 ~ /,x-slipway$/)' /etc/fstab)

@@ -8,7 +8,7 @@
 . lib/hosts/disks.sh
 
 may_reset
-joined || { echo 'This host never joined the cluster and has none of its data'; exit 0; }
+joined || { echo 'This host never joined the cluster, so there is no cluster data to delete'; exit 0; }
 if [ -n "$targets" ]; then
   for target in $(iscsiadm -m node 2> /dev/null | awk -v prefix="$targets" 'index($2, prefix) == 1 { print $2 }'); do
     timeout 30 iscsiadm -m node -T "$target" --logout || true
@@ -17,7 +17,7 @@ if [ -n "$targets" ]; then
 fi
 for disk in $disks; do
   device=$(readlink -m "$disk")
-  [ "$(content_of "${device##*/}")" = ceph ] || { echo "$disk has no Ceph data of this cluster and is left unchanged"; continue; }
+  [ "$(content_of "${device##*/}")" = ceph ] || { echo "$disk contains no Ceph data from this cluster, so it was not erased"; continue; }
   echo "Erasing the Ceph labels on $disk"
   # BlueStore has copies of its label at these offsets. The first one goes last, so that a retry recognizes the disk.
   for gib in 1000 100 10 1 0; do

@@ -21,7 +21,7 @@ may_reset() {
     return 1
   done
   if [ -e /etc/kubernetes/kubelet.conf ] || [ -n "$(ls -A /etc/kubernetes/manifests 2> /dev/null)" ]; then
-    echo 'This host runs a Kubernetes that this plan did not install. Skip it' >&2
+    echo 'Kubernetes on this host was not installed by this plan. Skip this host' >&2
     return 1
   fi
 }

@@ -24,7 +24,7 @@ remove_kernel_unit
 if installed container-runtime; then
   [ ! -f /etc/systemd/system/containerd.service ] || systemctl disable --now --quiet containerd
   if [ -e /usr/bin/containerd ] || [ -e $original/files/usr/local/bin/containerd ] || command -v dockerd > /dev/null; then
-    echo '/var/lib/containerd stays: this host has its own containerd or Docker'
+    echo '/var/lib/containerd was not deleted: this host has its own containerd or Docker'
   else
     for folder in /var/lib/containerd /run/containerd /var/lib/cni; do delete_folder $folder; done
   fi
@@ -52,7 +52,7 @@ if [ -s /etc/fstab.slipway ]; then
   table=$(awk 'NR == FNR { if ($3 == "swap") old[$1] = $0; next } { print ($3 == "swap" && $1 in old ? old[$1] : $0) }' /etc/fstab.slipway /etc/fstab)
   printf '%s\n' "$table" > /etc/fstab
   rm /etc/fstab.slipway
-  swapon -a || echo 'Swap could not be turned on: see /etc/fstab'
+  swapon -a || echo 'Could not enable swap: check /etc/fstab'
 fi
 release_data_folder
 systemctl daemon-reload

@@ -62,7 +62,7 @@ reported() {
   local found
   found=$(kubectl get node ${quote(host.name)} -o 'jsonpath={.status.nodeInfo.bootID}') && [ "$found" != '${oldBoot}' ]
 }
-wait_for 600 'the kubelet to report' reported
+wait_for 600 'the kubelet to report the new boot ID' reported
 ${open.act}`;
   const drains = isDrained(plan, host.name) ? [{ ...drain(host.name, version, accepted), observe: 'exit 1' }] : [];
   return [

@@ -60,8 +60,8 @@ export function compileRestore(plan: Plan, hosts: PlanHost[], snapshot: Snapshot
     }),
     verify: `${moving('places')}
 data=$(etcd_data)
-[ -d "$data/slipway-new/member" ] || { echo "$data has no new data" >&2; exit 1; }
-echo 'New data for etcd are made of the snapshot; nothing is stopped yet'`,
+[ -d "$data/slipway-new/member" ] || { echo "The restored etcd data was not found in $data" >&2; exit 1; }
+echo 'Prepared a new etcd data directory from the snapshot. Nothing has been stopped yet'`,
     deadlineSeconds: { act: 1800 },
     estimateSeconds: 10,
   }));
@@ -69,15 +69,15 @@ echo 'New data for etcd are made of the snapshot; nothing is stopped yet'`,
     act: moving('stop'),
     verify: `${script('silent')}
 silent || exit 1
-echo 'No API server and no etcd runs on this host'`,
+echo 'Neither the API server nor etcd is running on this host'`,
     deadlineSeconds: { act: 300 },
     estimateSeconds: 40,
   }));
   const swapped = onEach('restore-etcd-data', 'restore-etcd', hosts, stopped, () => ({
     act: moving('swap'),
     verify: `${moving('places')}
-[ -d "$(etcd_data)/member" ] && [ -f $manifests/etcd.yaml ] || { echo 'etcd is not in place' >&2; exit 1; }
-echo 'etcd starts with the data of the snapshot'`,
+[ -d "$(etcd_data)/member" ] && [ -f $manifests/etcd.yaml ] || { echo 'The etcd data directory or static pod manifest is missing' >&2; exit 1; }
+echo 'etcd is starting with the restored data'`,
     estimateSeconds: 2,
   }));
   const voting = onEach('restore-etcd-vote', 'restore-etcd', apart ? hosts : [], swapped, (host) => ({
@@ -127,8 +127,8 @@ etcd_votes ${member}`,
             .join(' '),
         }),
         verify: `${waitFor}
-wait_for 90 'the API' kubectl get --raw /readyz
-echo 'The cluster writes and reads'`,
+wait_for 90 'the Kubernetes API' kubectl get --raw /readyz
+echo 'The cluster accepts reads and writes'`,
         deadlineSeconds: { act: 600 },
         estimateSeconds: 15,
       }),

@@ -16,7 +16,7 @@ etcd_program_to() {
   own=$(command -v "$1" || true)
   [ -x "$2" ] || [ -z "$own" ] || cp "$own" "$2"
   [ -x "$2" ] || {
-    echo "$1 is missing: it is neither in the image $image nor on this host. Put the one of the same etcd version into /usr/local/bin of each control plane; it is in etcd's release archive" >&2
+    echo "$1 not found in image $image or on this host. Copy it from the release archive of the same etcd version to /usr/local/bin on each control plane" >&2
     return 1
   }
 }

@@ -8,7 +8,7 @@ manifest_of() { # COMPONENT: its manifest, wherever it is
   for folder in $manifests $stopped; do
     if [ -f "$folder/$1.yaml" ]; then echo "$folder/$1.yaml"; return 0; fi
   done
-  echo "There is no $1.yaml in $manifests: this host is no control plane of kubeadm" >&2
+  echo "$1.yaml not found in $manifests: this host is not a kubeadm control plane" >&2
   return 1
 }
 start_component() { # NAME: its manifest goes back to its folder, and the kubelet starts it

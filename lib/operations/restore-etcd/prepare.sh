@@ -11,7 +11,7 @@
 for other in $others; do
   for port in 2379 2380 6443; do
     if timeout 3 bash -c "exec 3<> /dev/tcp/$other/$port" 2> /dev/null; then
-      echo "$other still answers on port $port, and two clusters would write at once. Switch that host off, or restore on all control planes" >&2
+      echo "$other is still listening on port $port, so a restore would leave two clusters accepting writes (split brain). Power off that host, or restore on all control planes" >&2
       exit 1
     fi
   done
@@ -25,10 +25,10 @@ open=$(mktemp "$data/slipway-XXXXXX")
 exec 3<> "$open"
 rm -f "$open"
 openssl enc -d -aes-256-ctr -md sha256 -pass "file:$secrets/password" -in "$sealed" 2> /dev/null >&3 ||
-  { echo "The snapshot could not be opened on this host; free in $data: $(df -h --output=avail "$data" | tail -n 1)" >&2; exit 1; }
+  { echo "Could not decrypt the snapshot on this host. Free space in $data: $(df -h --output=avail "$data" | tail -n 1)" >&2; exit 1; }
 # etcdutl checks the checksum in it. Without higher revisions, controllers and kubelets would go on with what they remember of later ones.
 $home/etcdutl snapshot restore /proc/self/fd/3 --data-dir "$data/slipway-new" --name "$name" --initial-cluster "$members" \
   --initial-advertise-peer-urls "https://$address:2380" --initial-cluster-token "$(cat "$secrets/token")" --bump-revision 1000000000 --mark-compacted 2>&1 |
   { grep -i 'error\|restored' || true; }
-[ -d "$data/slipway-new/member/snap" ] || { echo 'etcdutl made no data of the snapshot' >&2; exit 1; }
+[ -d "$data/slipway-new/member/snap" ] || { echo 'etcdutl did not create a data directory from the snapshot' >&2; exit 1; }
 rm -f "$sealed" $home/etcdutl

@@ -10,12 +10,12 @@ write() { kubectl -n kube-system create configmap $proof --from-literal=written=
 reads() { # ADDRESS
   local found
   found=$(kubectl --server "https://$1:6443" -n kube-system get configmap $proof -o 'jsonpath={.data.written}') || return 1
-  [ "$found" = "$written" ] || { echo "$1 reads '$found', needed '$written'"; return 1; }
+  [ "$found" = "$written" ] || { echo "the API server at $1 returned '$found', expected '$written'"; return 1; }
 }
-wait_for 120 'a write' write
+wait_for 120 'a test write to succeed' write
 for address in $addresses; do
-  wait_for 60 "$address to read it" reads "$address"
-  echo "What was written is read through $address"
+  wait_for 60 "the test value to be readable through $address" reads "$address"
+  echo "Read the test value back through $address"
 done
 kubectl -n kube-system delete configmap $proof
 # Without its Node nothing of a lost host counts any more, and its pods are made elsewhere.
@@ -29,5 +29,5 @@ again() { # NAMESPACE KIND…
 again kube-system daemonset/kube-proxy deployment/coredns
 for namespace in $networks; do again "$namespace" daemonset; done
 again rbd-system deployment/rainbond-operator
-echo 'Nodes as the snapshot knows them:'
+echo 'Nodes after the restore:'
 kubectl get nodes

@@ -5,6 +5,6 @@
 silent() {
   local component
   for component in kube-apiserver etcd; do
-    ! processes $component > /dev/null || { echo "$component still listens"; return 1; }
+    ! processes $component > /dev/null || { echo "$component is still running"; return 1; }
   done
 }

@@ -7,7 +7,7 @@
 . lib/runbook/kubernetes/api-ready.sh
 . lib/runbook/kubernetes/etcd.sh
 
-wait_for 300 'the vote of etcd' etcd_votes "$member"
+wait_for 300 'etcd quorum' etcd_votes "$member"
 start_component kube-apiserver
 wait_for 300 'the API server' api_ready "$own:6443"
 start_component kube-controller-manager

@@ -10,8 +10,8 @@ for component in kube-apiserver kube-controller-manager kube-scheduler etcd; do
 done
 systemctl start containerd kubelet
 # A kubelet that hasn't reached the API since it started, such as after a loss of power, stops nothing; and it doesn't start again what has no manifest.
-if ! wait_for 90 'the kubelet to stop API server and etcd' silent; then
-  echo 'The kubelet does not stop them without an API: they are ended'
+if ! wait_for 90 'the kubelet to stop the API server and etcd' silent; then
+  echo 'The kubelet cannot stop the API server and etcd while the API is unavailable. Terminating their processes'
   { processes kube-apiserver etcd || true; } | xargs -r kill
-  wait_for 150 'API server and etcd to stop' silent
+  wait_for 150 'the API server and etcd to stop' silent
 fi

@@ -18,7 +18,10 @@ test('what the kubelet doesn’t stop without an API is ended, when its manifest
       { ss, kill, systemctl: 'true', kubectl: 'true' },
       `sleep() { SECONDS=$((SECONDS + 30)); }\n${script}`,
     );
-    expect({ exitCode, said }).toMatchObject({ exitCode: 0, said: expect.stringContaining('they are ended') });
+    expect({ exitCode, said }).toMatchObject({
+      exitCode: 0,
+      said: expect.stringContaining('Terminating their processes'),
+    });
     expect(readdirSync(root)).toContain('killed');
   } finally {
     rmSync(root, { recursive: true });

@@ -18,7 +18,7 @@ if [ -d "$data/slipway-new/member" ]; then
   fi
   mv "$data/slipway-new/member" "$data/member"
   rm -rf "$data/slipway-new"
-  echo "The data of before are kept in $kept"
+  echo "The previous etcd data is saved in $kept"
 fi
-[ -d "$data/member" ] || { echo "$data has no data for etcd: start the restore again" >&2; exit 1; }
+[ -d "$data/member" ] || { echo "$data contains no etcd data: start the restore again" >&2; exit 1; }
 start_component etcd

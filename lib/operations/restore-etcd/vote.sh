@@ -5,5 +5,5 @@
 . lib/runbook/wait-for.sh
 . lib/runbook/kubernetes/etcd.sh
 
-wait_for 300 'the vote of this member of etcd' etcd_votes "$own"
+wait_for 300 'this etcd member to join the quorum' etcd_votes "$own"
 rm -f $home/unfinished

@@ -4,7 +4,7 @@
 . lib/operations/restore-mysql/opened.sh
 
 last=$(opened | gzip -dc | tail -n 1) || true
-[ "$last" = "$end" ] || { echo 'The backup could not be read to its end on this host: choose another one. Nothing has stopped' >&2; exit 1; }
+[ "$last" = "$end" ] || { echo 'Could not read the complete backup on this host. Choose another backup. Nothing has been stopped' >&2; exit 1; }
 . lib/modules/database/mysql.sh
-member=$(primary) || { echo 'No MySQL server accepts writes: recover or switch MySQL on the cluster page first. Nothing has stopped' >&2; exit 1; }
-echo "MySQL of $(kubectl -n slipway-database get pod "$member" -o 'jsonpath={.spec.nodeName}') takes the statements"
+member=$(primary) || { echo 'No MySQL server accepts writes: recover or switch MySQL on the cluster page first. Nothing has been stopped' >&2; exit 1; }
+echo "The backup will be loaded into the MySQL primary on $(kubectl -n slipway-database get pod "$member" -o 'jsonpath={.spec.nodeName}')"

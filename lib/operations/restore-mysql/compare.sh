@@ -17,20 +17,20 @@ first='' compared=0
 for pod in $(pods); do
   node=$(kubectl -n slipway-database get pod "$pod" -o 'jsonpath={.spec.nodeName}')
   in_step "$pod" || continue
-  found=$(kubectl -n slipway-database exec "$pod" -c keeper -- bash -c "$sums") || { echo "MySQL of $node did not answer" >&2; exit 1; }
+  found=$(kubectl -n slipway-database exec "$pod" -c keeper -- bash -c "$sums") || { echo "Could not read the table checksums from MySQL on $node" >&2; exit 1; }
   if [ $compared = 0 ]; then
     first=$found
   elif [ "$found" != "$first" ]; then
-    echo "MySQL of $node has other rows than the first member. Tables that differ:" >&2
+    echo "The data in MySQL on $node differs from the first member. Tables that differ:" >&2
     diff <(echo "$first") <(echo "$found") | sed -n 's/^[<>] \([^\t]*\).*/\1/p' | sort -u >&2
     exit 1
   fi
   compared=$((compared + 1))
-  echo "MySQL of $node: $(grep -c . <<< "$found") tables"
+  echo "MySQL on $node: $(grep -c . <<< "$found") tables"
 done
 # the primary of a pair goes on alone
 needed=1
 [ "$kind" != mysql-group ] || needed=$((members / 2 + 1))
-[ $compared -ge $needed ] || { echo "Only $compared of $members members are in the group" >&2; exit 1; }
-[ $compared = "$members" ] || echo "$((members - compared)) of $members members are away: they follow when they are back"
-echo "The rows are the same on $compared members"
+[ $compared -ge $needed ] || { echo "Only $compared of $members MySQL members are online and in sync" >&2; exit 1; }
+[ $compared = "$members" ] || echo "$((members - compared)) of $members MySQL members are unavailable. They will catch up when they return"
+echo "Table checksums match on $compared members"

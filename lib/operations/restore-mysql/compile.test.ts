@@ -43,10 +43,13 @@ test('a backup that is cut off or was sealed with another password stops nothing
     return spawnSync('bash', ['-c', text], { encoding: 'utf8' });
   };
   const whole = gzipSync(`CREATE DATABASE console;\n${dumpEnd}\n`);
-  expect(check(whole)).toMatchObject({ status: 0, stdout: 'MySQL of node-2 takes the statements\n' });
+  expect(check(whole)).toMatchObject({
+    status: 0,
+    stdout: 'The backup will be loaded into the MySQL primary on node-2\n',
+  });
   for (const damaged of [check(whole, 'wrong'), check(whole.subarray(0, 30)), check(gzipSync('CREATE DATABASE'))]) {
     expect(damaged.status).toBe(1);
-    expect(damaged.stderr).toContain('could not be read to its end');
+    expect(damaged.stderr).toContain('Could not read the complete backup');
   }
 });
 

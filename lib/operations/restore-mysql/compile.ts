@@ -65,8 +65,8 @@ export function compileMysqlRestore(
   then('restore-mysql-check', prepare, {
     ...checked,
     act: script('check', { ...toCheck, end: dumpEnd }),
-    verify: `[ -s ${sealed} ] || { echo '${sealed} is gone' >&2; exit 1; }
-echo 'The backup is whole; nothing is stopped yet'`,
+    verify: `[ -s ${sealed} ] || { echo 'Backup file ${sealed} is missing or empty' >&2; exit 1; }
+echo 'The backup is complete. Nothing has been stopped yet'`,
     deadlineSeconds: { act: 3600 },
     estimateSeconds: 5,
   });
@@ -95,7 +95,7 @@ rm -f ${sealed}
 resume slipway-database daemonset.apps/mysql-proxy`,
     verify: `${rainbondWrites}
 ${waitFor}
-wait_for 120 'MySQL by its proxies' proved
+wait_for 120 'MySQL to accept writes through its proxies' proved
 proved`,
     deadlineSeconds: { act: 120, verify: 150 },
     estimateSeconds: 15,

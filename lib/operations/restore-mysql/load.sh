@@ -1,12 +1,12 @@
 #!/bin/bash
-# Loads the backup through the member that writes; the others follow by themselves.
+# Loads the backup into the primary, which replicates it to the other members.
 : "${id?of the backup}"
 : "${statements?what runs beside the member}"
 . lib/operations/restore-mysql/opened.sh
 . lib/modules/database/mysql.sh
 . lib/runbook/wait-for.sh
 
-wait_for 60 'a member that writes' primary
+wait_for 60 'a writable MySQL primary' primary
 member=$(primary)
 # From here on the data are a part of both until all is loaded: a restore that begins anew makes no backup of that.
 kubectl annotate --overwrite namespace slipway-database "slipway.io/restoring=$id"

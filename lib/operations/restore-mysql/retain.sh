@@ -8,5 +8,5 @@ while read -r created claim volume; do
   [[ -n $volume && $created > $since ]] || continue
   kubectl patch persistentvolume "$volume" --type merge \
     -p '{"metadata":{"labels":{"slipway.io/retained":"true"}},"spec":{"persistentVolumeReclaimPolicy":"Retain"}}' < /dev/null > /dev/null
-  echo "Claim $claim may be newer than the backup. If Rainbond deletes it, its data stay in PersistentVolume $volume"
+  echo "Claim $claim may be newer than the backup. If Rainbond deletes it, its data is retained in PersistentVolume $volume"
 done <<< "$claims"

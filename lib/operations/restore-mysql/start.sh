@@ -7,8 +7,8 @@ rainbond_starts() { # operator or writers
   local workload
   for workload in $(rainbond_workloads "$1"); do resume rbd-system "$workload"; done
   for workload in $(rainbond_workloads "$1"); do
-    # One that was not well before the restore doesn't hold it up.
-    kubectl -n rbd-system rollout status "$workload" --timeout=300s || echo "${workload#*/} is not whole yet: the cluster's page says what it lacks"
+    # A workload that was unhealthy before the restore must not block it.
+    kubectl -n rbd-system rollout status "$workload" --timeout=300s || echo "${workload#*/} is not ready yet: see the cluster page for details"
   done
 }
 rainbond_starts writers

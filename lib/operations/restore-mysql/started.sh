@@ -7,4 +7,4 @@ for workload in $(rainbond_workloads operator; rainbond_workloads writers); do
   described=$(kubectl -n rbd-system get "$workload" -o yaml) || exit 1
   case $described in *"$mark"*) echo "${workload#*/} is still stopped" >&2; exit 1 ;; esac
 done
-echo 'What was stopped is started again'
+echo 'All stopped Rainbond workloads have been started again'

@@ -10,4 +10,4 @@ for part in operator writers; do
   for workload in $workloads; do wait_for 180 "${workload#*/} to stop" halted rbd-system "$workload"; done
 done
 halt slipway-database daemonset.apps/mysql-proxy
-wait_for 60 'the proxies of MySQL to stop' halted slipway-database daemonset.apps/mysql-proxy
+wait_for 60 'the MySQL proxies to stop' halted slipway-database daemonset.apps/mysql-proxy

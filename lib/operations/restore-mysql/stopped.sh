@@ -5,4 +5,4 @@
 
 for workload in $(rainbond_workloads operator; rainbond_workloads writers); do halted rbd-system "$workload" >&2 || exit 1; done
 halted slipway-database daemonset.apps/mysql-proxy >&2 || exit 1
-echo 'Nothing writes to MySQL'
+echo 'The Rainbond components that write to MySQL and the MySQL proxies are stopped'

@@ -29,5 +29,5 @@ halted() { # NAMESPACE WORKLOAD: none of its pods is left
   local labels left
   labels=$(kubectl -n "$1" get "$2" -o 'go-template={{range $key, $value := .spec.selector.matchLabels}}{{$key}}={{$value}},{{end}}') || return 1
   left=$(kubectl -n "$1" get pods -l "${labels%,}" -o name) || return 1
-  [ -z "$left" ] || { echo "still there: ${left//$'\n'/ }"; return 1; }
+  [ -z "$left" ] || { echo "pods still present: ${left//$'\n'/ }"; return 1; }
 }

@@ -8,5 +8,5 @@ all_running() {
   local waiting
   waiting=$(awaited -o 'go-template={{range .items}}{{.metadata.namespace}}/{{.metadata.name}} {{or .spec.replicas .status.desiredNumberScheduled 0}} {{or .status.readyReplicas .status.numberReady 0}}{{"\n"}}{{end}}' |
     awk '$2 > 0 && $3 == 0 { print $1 }' | paste -sd' ') || return 1
-  [ -z "$waiting" ] || { echo "no ready pod: $waiting. Repair them, or remove their label $label to go on without them, and retry"; return 1; }
+  [ -z "$waiting" ] || { echo "workloads without a ready pod: $waiting. Fix them, or remove their label $label to skip them, then retry"; return 1; }
 }

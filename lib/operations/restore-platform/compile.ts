@@ -152,7 +152,7 @@ function databaseSteps({ plan, backup, host }: Restore): Step[] {
   const { script: load, ...scripts } =
     database === 'own'
       ? {
-          act: `${mysql}\n${waitFor}\nwait_for 120 'a MySQL server that accepts writes' primary`,
+          act: `${mysql}\n${waitFor}\nwait_for 120 'a writable MySQL primary' primary`,
           script: script('load-mysql', { statements: mysqlScript('statements') }),
           verify: mysqlScript('compare', {
             members: serversOf(plan, 'database').length,

@@ -3,7 +3,7 @@
 : "${existing?replace or keep: what happens to an object that the new cluster has already}"
 
 objects=$(cat)
-[ -n "$objects" ] || { echo 'The backup has no such objects'; exit 0; }
+[ -n "$objects" ] || { echo 'The backup contains no objects for this step'; exit 0; }
 if [ "$existing" = replace ]; then
   printf '%s\n' "$objects" | kubectl apply --server-side --force-conflicts --field-manager=slipway-restore -f -
 elif said=$(printf '%s\n' "$objects" | kubectl create -f - 2>&1); then

@@ -17,10 +17,10 @@ export function compileSwitch(plan: Plan, host: PlanHost, other: PlanHost | null
     step({
       ...{ action: 'switch-mysql-hand-over', host: name, phase: kind, needs: [] },
       observe: `${functions}\n! writes > /dev/null || exit 1`,
-      act: `${functions}\nwait_for 60 'the hand-over' order hand-over`,
+      act: `${functions}\nwait_for 60 'MySQL to hand over the primary role' order hand-over`,
       verify: `${functions}
-! writes > /dev/null || { echo 'MySQL of this host still writes' >&2; exit 1; }
-echo 'MySQL of this host only reads'`,
+! writes > /dev/null || { echo 'MySQL on this host still accepts writes' >&2; exit 1; }
+echo 'MySQL on this host is read-only'`,
       deadlineSeconds: { act: 200 },
       estimateSeconds: 2,
     }),
@@ -30,8 +30,8 @@ echo 'MySQL of this host only reads'`,
     observe: 'exit 1',
     act: `${functions}\nwait_for 60 'MySQL to become the primary' order lead`,
     verify: `${functions}
-wait_for 60 'MySQL to write' writes
-echo 'MySQL of this host is the primary'`,
+wait_for 60 'MySQL to accept writes' writes
+echo 'MySQL on this host is the primary'`,
     deadlineSeconds: { act: 900 },
     estimateSeconds: 4,
   });

@@ -35,8 +35,8 @@ export function compileNfsSwitch({ plan, storage, primary, secondary, gone, runn
   const api = step({
     ...{ action: 'switch-nfs-look', host: runner.name, phase: kind, needs: [] },
     observe: 'exit 1',
-    act: "echo 'Asking the API'",
-    verify: `kubectl get --raw /readyz > /dev/null || { echo 'A switch needs the API of the cluster. Bring it back first' >&2; exit 1; }`,
+    act: "echo 'Checking the Kubernetes API'",
+    verify: `kubectl get --raw /readyz > /dev/null || { echo 'The Kubernetes API is unavailable, and an NFS switchover requires it. Recover the API first' >&2; exit 1; }`,
     estimateSeconds: 1,
   });
   const handOver = (gone ? [] : [primary]).map(({ name }) =>
@@ -44,7 +44,7 @@ export function compileNfsSwitch({ plan, storage, primary, secondary, gone, runn
       ...{ action: 'switch-nfs-hand-over', host: name, phase: kind, needs: [api.id] },
       observe: `${roles}\nfollows > /dev/null || exit 1`,
       act: script('hand-over', { path, peer: peerOf(secondary) }),
-      verify: `${roles}\nfollows >&2\necho '${secondary.name} has all that this host had'`,
+      verify: `${roles}\nfollows >&2\necho '${secondary.name} has a complete copy of the data from this host'`,
       deadlineSeconds: { act: 7200 },
       estimateSeconds: 5,
     }),
@@ -53,10 +53,10 @@ export function compileNfsSwitch({ plan, storage, primary, secondary, gone, runn
     ...{ action: 'switch-nfs-lead', host: secondary.name, phase: kind, needs: [api, ...handOver].map(({ id }) => id) },
     observe: 'exit 1',
     act: `${roles}
-[ "$(role)" = primary ] || [ -f "$path/.slipway-copied" ] || { echo 'This host has no whole copy of the volumes' >&2; exit 1; }
+[ "$(role)" = primary ] || [ -f "$path/.slipway-copied" ] || { echo 'This host has no complete copy of the volumes' >&2; exit 1; }
 note $state/since "$(date +%s)"
 lead`,
-    verify: `${roles}\nleads >&2\necho 'This host serves the volumes'`,
+    verify: `${roles}\nleads >&2\necho 'This host is now the primary NFS server'`,
     estimateSeconds: 3,
   });
   const service = { ...nfsService(target, address, secondary, [lead.id]), phase: kind };
@@ -67,7 +67,7 @@ lead`,
       ...{ action: 'switch-nfs-connections', host: name, phase: kind, needs: [service.id] },
       observe: 'exit 1',
       act: `${connections}\nwait_for 180 kube-proxy reroute`,
-      verify: `${connections}\nrerouted >&2\necho 'This node reaches ${secondary.name}'`,
+      verify: `${connections}\nrerouted >&2\necho 'NFS connections from this node now go to ${secondary.name}'`,
       estimateSeconds: 2,
     }),
   );
@@ -79,10 +79,10 @@ lead`,
 provisions() {
   local pods
   pods=$(kubectl -n ${storageNamespace} get pods -l app=${deploymentName} -o 'jsonpath={range .items[*]}{.metadata.deletionTimestamp}={.status.phase} {end}') || return 1
-  [[ " $pods" == *' =Running '* ]] || { echo 'none of its new pods runs yet'; return 1; }
+  [[ " $pods" == *' =Running '* ]] || { echo 'no new provisioner pod is running yet'; return 1; }
 }
-wait_for 600 'the provisioner' provisions
-echo 'Pods mount their volumes from ${secondary.name}'`,
+wait_for 600 'the NFS provisioner' provisions
+echo 'Pods now mount their volumes from ${secondary.name}'`,
     deadlineSeconds: { act: 1800, verify: 630 },
     estimateSeconds: 20,
   });

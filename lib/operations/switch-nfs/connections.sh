@@ -6,8 +6,8 @@
 
 leading_to() { conntrack -L -p tcp -d "$address" --reply-src "$1" 2> /dev/null | grep .; }
 rerouted() {
-  timeout 5 bash -c ': < "/dev/tcp/$0/2049"' "$address" 2> /dev/null && leading_to "$new" > /dev/null || { echo "$address does not lead to $new yet"; return 1; }
-  ! leading_to "$old" > /dev/null || { echo "connections still lead to $old"; return 1; }
+  timeout 5 bash -c ': < "/dev/tcp/$0/2049"' "$address" 2> /dev/null && leading_to "$new" > /dev/null || { echo "$address does not route to $new yet"; return 1; }
+  ! leading_to "$old" > /dev/null || { echo "connections to $old are still open"; return 1; }
 }
 reroute() {
   # it fails when there is none

@@ -6,10 +6,10 @@
 if [ "$(role)" = primary ]; then
   trap 'serve; systemctl start slipway-nfs-copy.service' EXIT
   systemctl stop slipway-nfs-copy.service
-  echo 'Copying while clients still write'
+  echo 'Copying the data while clients are still writing'
   copy_once >&2
   stop_serving
-  echo 'Copying what they wrote meanwhile'
+  echo 'Copying the changes made during the first copy'
   copy_once >&2
   trap - EXIT
 fi

@@ -10,7 +10,7 @@ pods=$(kubectl get pods --all-namespaces --field-selector 'status.phase!=Succeed
 while read -r namespace pod node maker; do
   [ -n "$pod" ] || continue
   if [ "$maker" = by= ]; then
-    echo "Pod $namespace/$pod has no controller, and stays: its volume works when you make it again"
+    echo "Pod $namespace/$pod has no controller, so it was not restarted. Recreate the pod to remount its volume"
   elif [ "$node" = "$gone" ]; then
     # or a StatefulSet would wait for that node
     kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --force --grace-period=0 --wait=false 2> /dev/null

@@ -77,10 +77,10 @@ test('one that is older than it should be, or lacks what every cluster has, fail
 }, () => {
   const old = run(whole, 4000);
   expect(old.status).not.toBe(0);
-  expect(old.stderr).toContain('Found revision 4000, needed at least 4711');
+  expect(old.stderr).toContain('at revision 4000, expected at least 4711');
   const lacking = run({ ...whole, '/registry/configmaps/kube-system/kubeadm-config': 0 });
   expect(lacking.status).not.toBe(0);
-  expect(lacking.stderr).toContain('lacks configmaps/kube-system/kubeadm-config');
+  expect(lacking.stderr).toContain('is missing configmaps/kube-system/kubeadm-config');
 });
 
 test('one control plane is asked, and gets no more than the sealed file and what opens it', () => {

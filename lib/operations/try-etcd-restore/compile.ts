@@ -33,9 +33,9 @@ export function compileTrial(plan: Plan, host: PlanHost, snapshot: TriedSnapshot
         ...{ manifests, pki: `${pki}/etcd` },
       }),
       verify: `for left in ${trial} ${secrets}; do
-  [ ! -e "$left" ] || { echo "$left is still there" >&2; exit 1; }
+  [ ! -e "$left" ] || { echo "$left still exists" >&2; exit 1; }
 done
-echo 'Nothing of the trial is left on this host'`,
+echo 'Removed all test restore files from this host'`,
       deadlineSeconds: { act: 1800 },
       estimateSeconds: 30,
     },

@@ -24,7 +24,7 @@ rm -rf "$trial/data"
 
 # The open snapshot, and the data made of it.
 needed=$((2 * bytes / 1048576 + 1024)) free=$(df -m --output=avail "$trial" | tail -n 1 | tr -d ' ')
-[ "$free" -ge "$needed" ] || { echo "Found $free MB free for $trial, needed $needed: make space, or the cluster's own etcd could find the disk full" >&2; exit 1; }
+[ "$free" -ge "$needed" ] || { echo "$trial has $free MB free, but the test restore requires $needed MB. Free up space, so that the test cannot fill the disk that the cluster's etcd uses" >&2; exit 1; }
 etcdutl_to "$trial/etcdutl"
 etcd_program_to etcd "$trial/etcd"
 
@@ -39,12 +39,12 @@ open=$(mktemp "$trial/open-XXXXXX")
 exec 3<> "$open"
 rm -f "$open"
 openssl enc -d -aes-256-ctr -md sha256 -pass "file:$secrets/password" -in "$sealed" 2> /dev/null >&3 ||
-  { echo 'The snapshot could not be opened on this host' >&2; exit 1; }
+  { echo 'Could not decrypt the snapshot on this host' >&2; exit 1; }
 rm -f "$sealed"
 "$trial/etcdutl" snapshot restore /proc/self/fd/3 --data-dir "$trial/data" --name trial --initial-cluster "trial=$peer" \
   --initial-advertise-peer-urls "$peer" --initial-cluster-token slipway-trial 2>&1 | { grep -i 'error\|restored' || true; }
 exec 3>&-
-[ -d "$trial/data/member/snap" ] || { echo 'etcdutl made no data of the snapshot' >&2; exit 1; }
+[ -d "$trial/data/member/snap" ] || { echo 'etcdutl did not create a data directory from the snapshot' >&2; exit 1; }
 
 # It ends by itself should this script be killed.
 timeout 900 "$trial/etcd" --name trial --data-dir "$trial/data" --unsafe-no-fsync --log-level error \
@@ -62,16 +62,16 @@ for _ in $(seq 120); do
   kill -0 "$etcd" 2> /dev/null || break
   sleep 1
 done
-[ -n "$answer" ] || { echo 'An etcd from the snapshot did not answer:' >&2; tail -n 5 "$trial/said" "$trial/log" >&2; exit 1; }
+[ -n "$answer" ] || { echo 'The test etcd started from the snapshot did not respond:' >&2; tail -n 5 "$trial/said" "$trial/log" >&2; exit 1; }
 
 keys=$(number count) found=$(number revision)
-[ "${keys:-0}" -gt 0 ] || { echo 'The snapshot has no key of Kubernetes' >&2; exit 1; }
-[ "$found" -ge "$revision" ] || { echo "Found revision $found, needed at least $revision, which etcd had before the snapshot was taken" >&2; exit 1; }
+[ "${keys:-0}" -gt 0 ] || { echo 'The snapshot contains no Kubernetes keys' >&2; exit 1; }
+[ "$found" -ge "$revision" ] || { echo "The snapshot is at revision $found, expected at least $revision, the etcd revision before the snapshot was taken" >&2; exit 1; }
 for object in namespaces/kube-system configmaps/kube-system/kubeadm-config services/specs/default/kubernetes; do
   answer=$(ask "/registry/$object" "/registry/$object ")
-  [ "$(number count)" = 1 ] || { echo "The snapshot lacks $object, which every cluster of kubeadm has" >&2; exit 1; }
+  [ "$(number count)" = 1 ] || { echo "The snapshot is missing $object, which every kubeadm cluster has" >&2; exit 1; }
 done
 answer=$(ask /registry/minions/ /registry/minions0)
 nodes=$(number count)
-[ "${nodes:-0}" -gt 0 ] || { echo 'The snapshot has no node' >&2; exit 1; }
-echo "An etcd was started from the snapshot: revision $found, $keys keys, $nodes nodes"
+[ "${nodes:-0}" -gt 0 ] || { echo 'The snapshot contains no nodes' >&2; exit 1; }
+echo "Started a test etcd from the snapshot: revision $found, $keys keys, $nodes nodes"

@@ -9,7 +9,7 @@ addresses_back() { systemctl start keepalived || true; }
 away() {
   local address
   for address in $addresses; do
-    [[ "$(ip -4 -o address)" != *" $address/"* ]] || { echo "$address is still here"; return 1; }
+    [[ "$(ip -4 -o address)" != *" $address/"* ]] || { echo "$address is still assigned to this host"; return 1; }
   done
   [ -z "$api" ] || api_ready "$api"
 }
@@ -17,6 +17,6 @@ addresses_away() {
   [ -n "$addresses" ] || return 0
   trap addresses_back EXIT
   systemctl stop keepalived
-  wait_for 60 'another host to hold the virtual addresses' away
-  echo "Other hosts hold $addresses"
+  wait_for 60 'the virtual IPs to move to another host' away
+  echo "Virtual IPs released to other hosts: $addresses"
 }

@@ -17,7 +17,7 @@ PATH=/var/lib/slipway/upgrade:$PATH
 . lib/modules/distribution/kubeadm/images-there.sh
 experimental=$(experimental_arguments < "$config")
 if [ -n "$experimental" ] && ! grep -q '/etcd:3\.[0-6]\.' <<< "$wanted"; then
-  echo "The etcd of Kubernetes $version does not start with these arguments: $experimental. Take them out of etcd.local.extraArgs in the ConfigMap kubeadm-config of kube-system, then retry" >&2
+  echo "The etcd version in Kubernetes $version does not start with these arguments: $experimental. Remove them from etcd.local.extraArgs in ConfigMap kube-system/kubeadm-config, then retry" >&2
   exit 1
 fi
 if [ "$first" = yes ]; then

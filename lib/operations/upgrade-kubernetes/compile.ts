@@ -79,7 +79,7 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
   const context = contextOf(plan, facts, bundle);
   const { first, controlPlanes, hosts, workers, etcdHosts } = context;
   const host = plan.hosts.find(({ name }) => name === first.name);
-  if (!host) throw new Error(`the plan has no ${first.name}`);
+  if (!host) throw new Error(`the plan has no host ${first.name}`);
 
   const images = outOfInstall([...hosts, ...etcdHosts].flatMap((each) => importImages(context, each)));
   const programs = hosts.map((each) => program(context, each));
@@ -179,13 +179,13 @@ function program(context: Context, host: Target): Step {
   const [kubeadm] = programNames;
   const own =
     'archive' in kubernetes ? kubernetes.archive : kubernetes.programs.find(({ name }) => name === kubeadm)?.file;
-  if (!own) throw new Error(`no ${kubeadm} for ${host.name}`);
+  if (!own) throw new Error(`no ${kubeadm} binary found for ${host.name}`);
   const { upload, open } = supply(own, zstd);
   const unpack = 'archive' in kubernetes ? ` | tar -x -O kubernetes/node/bin/${kubeadm}` : '';
   const look = `is_there() {
   local found
   found=$(${kubeadmPath} version -o short 2> /dev/null) || found=missing
-  [ "$found" = ${version} ] || { echo "kubeadm is $found, needed ${version}"; return 1; }
+  [ "$found" = ${version} ] || { echo "kubeadm is $found, expected ${version}"; return 1; }
 }`;
   return step({
     action: 'upgrade-program',
@@ -201,7 +201,7 @@ chmod 0755 ${kubeadmPath}.new
 mv -f ${kubeadmPath}.new ${kubeadmPath}`,
     verify: `${look}
 is_there >&2
-echo 'kubeadm ${version} is there'`,
+echo 'kubeadm ${version} is ready for the upgrade'`,
     deadlineSeconds: { act: 300 },
     estimateSeconds: 3,
   });
@@ -223,7 +223,7 @@ function check(context: Context, host: Target): Step {
     }),
     verify: `${script('gate', gateOf(context))}
 ${stillHolds('gate')}
-echo 'All control planes are well'`,
+echo 'All control planes are healthy'`,
     deadlineSeconds: { act: 900 },
     estimateSeconds: 10,
   });
@@ -269,7 +269,7 @@ etcd_runs ${host.address} ${oldest} > /dev/null || exit 1`,
     }),
     verify: `${look}
 ${waitFor}
-wait_for 60 'the newer etcd' etcd_runs ${host.address} ${oldest}
+wait_for 60 'the new etcd version' etcd_runs ${host.address} ${oldest}
 etcd_votes ${host.address}`,
     deadlineSeconds: { act: 1500 },
     estimateSeconds: 40,
@@ -295,7 +295,7 @@ runs_version > /dev/null || exit 1`,
     verify: `${look}
 ${waitFor}
 wait_for 120 'the control plane' runs_version
-echo 'The control plane of ${host.name} is ${version}'`,
+echo 'The control plane on ${host.name} runs ${version}'`,
     // kubeadm renews its certificate, and the console's copy with it
     outputs: host === context.first ? [adminKubeconfig(upgrade.plan)] : [],
     deadlineSeconds: { act: 1500, verify: 150 },
@@ -334,7 +334,7 @@ function programsOnly(context: Context, host: Target): Step {
 ${install}
 start_local_kubelet`,
     verify: `${look}
-[ "$found" = 'Kubernetes ${version}' ] || { echo "The kubelet is $found, needed ${version}: see journalctl -u kubelet" >&2; exit 1; }`,
+[ "$found" = 'Kubernetes ${version}' ] || { echo "The kubelet is $found, expected ${version}: see journalctl -u kubelet" >&2; exit 1; }`,
     estimateSeconds: 3,
   });
 }
@@ -367,17 +367,17 @@ function verify(context: Context, needs: string[]): Step {
     phase: 'verify',
     needs,
     observe: 'exit 1',
-    act: "echo 'Looking at the versions of all hosts'",
+    act: "echo 'Checking the Kubernetes version on all hosts'",
     verify: `${script('gate', gateOf(context))}
 ${waitFor}
 versions() {
   local other
   other=$(kubectl get nodes ${hosts.map(({ name }) => quote(name)).join(' ')} -o 'jsonpath={range .items[*]}{.metadata.name} {.status.nodeInfo.kubeletVersion}{"\\n"}{end}' | awk '$2 != "${version}"') || return 1
-  [ -z "$other" ] || { echo "other versions: $other"; return 1; }
+  [ -z "$other" ] || { echo "nodes with a different kubelet version: $other"; return 1; }
 }
 wait_for 120 'all control planes' gate
 wait_for 60 'all nodes' versions
-echo 'Every host runs Kubernetes ${version}'`,
+echo 'All hosts run Kubernetes ${version}'`,
     deadlineSeconds: { act: 120, verify: 200 },
     estimateSeconds: 3,
   });

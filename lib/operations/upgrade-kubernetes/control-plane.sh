@@ -17,7 +17,7 @@ if [ ! -d "$upgrade/before-$version" ]; then
   tar -C /etc/kubernetes --exclude=./tmp -cf - . | tar -C "$upgrade/before.part" -xf -
   find "$upgrade" -mindepth 1 -maxdepth 1 -name 'before-*' -exec rm -rf {} +
   mv "$upgrade/before.part" "$upgrade/before-$version"
-  echo "/etc/kubernetes of before is kept in $upgrade/before-$version"
+  echo "Backed up /etc/kubernetes to $upgrade/before-$version"
 fi
 if [ "$first" = yes ]; then
   etcd_tag "$tag"

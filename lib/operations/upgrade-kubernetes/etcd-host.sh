@@ -22,11 +22,11 @@ steady() {
   [ "$process" != "$replaced" ] || { echo 'etcd has not stopped yet'; return 1; }
   etcd_runs "$own" "${version%%-*}" || return 1
   sleep 10
-  [ "$(processes etcd)" = "$process" ] || { echo 'etcd has started again'; return 1; }
+  [ "$(processes etcd)" = "$process" ] || { echo 'etcd has restarted'; return 1; }
   etcd_votes "$own"
 }
 
-wait_for 300 'the other members of etcd' gate
+wait_for 300 'the other etcd members' gate
 mkdir -p ${before%/*}
 # kept from an attempt that broke off: what is there may not have run yet
 [ -f $before ] || cp -p $manifest $before
@@ -41,7 +41,7 @@ fi
 [ "$(sha256sum < $manifest)" != "$running" ] || replaced=
 if ! wait_for 300 "$(image)" steady; then
   place $before
-  echo "That etcd did not come up, so $(image) starts again. Its log is in /var/log/pods" >&2
+  echo "The new etcd version did not become healthy. Rolling back to $(image). The etcd logs are in /var/log/pods" >&2
   exit 1
 fi
 rm $before

@@ -39,7 +39,7 @@ export function etcdHostUpgrade(context: Context, host: Target, runtime: boolean
   const { version } = context.plan.kubernetes;
   const gate = `${scriptFile('lib/operations/upgrade-kubernetes/gate.sh', othersOf(context, host))}
 ${waitFor}
-wait_for 300 'the other members of etcd' gate\n`;
+wait_for 300 'the other etcd members' gate\n`;
   const gated = (made: Step): Step => ({
     ...{ ...made, phase },
     act: scriptHead + gate + made.act.slice(scriptHead.length),

@@ -16,5 +16,5 @@ etcd_tag() {
   [ "$new" != "$now" ] || return 0
   kubectl -n kube-system create configmap kubeadm-config --from-literal=ClusterConfiguration="$new"$'\n' --dry-run=client -o yaml |
     kubectl apply --server-side --force-conflicts -f - > /dev/null
-  echo "kubeadm installs etcd ${1:-in the version that it chooses itself}"
+  echo "Set the etcd image tag in kubeadm-config to ${1:-the kubeadm default}"
 }

@@ -8,7 +8,7 @@
 . lib/operations/upgrade-kubernetes/etcd-tag.sh
 
 found=$(kubeadm version -o short)
-[ "$found" = "$now" ] || { echo "kubeadm on this host is $found, needed $now: install the cluster's plan again, then retry" >&2; exit 1; }
+[ "$found" = "$now" ] || { echo "kubeadm on this host is $found, expected $now. Run the install for the cluster's plan again, then retry" >&2; exit 1; }
 others_well
 if [ "$first" = yes ]; then etcd_tag "$tag"; fi
 kubeadm_upgrade kubeadm "$now"

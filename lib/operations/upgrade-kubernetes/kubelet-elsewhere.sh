@@ -12,7 +12,7 @@ with_kubelet_elsewhere() (
     printf '[Service]\nEnvironment="KUBELET_KUBECONFIG_ARGS=--kubeconfig=%s"\n' $elsewhere.yaml > $elsewhere.conf
     systemctl daemon-reload
     systemctl restart kubelet
-    echo "Meanwhile the kubelet reports to ${planes%% *}"
+    echo "The kubelet temporarily uses the API server at ${planes%% *}"
   fi
   "$@"
 )

@@ -11,6 +11,6 @@ about_node() { # prints VERSION READY CORDONED MARK
 has_version() {
   local found ready rest
   read -r found ready rest <<< "$(about_node)"
-  [ "$found" = "$version" ] || { echo "the kubelet of $node is ${found:-unknown}, needed $version"; return 1; }
+  [ "$found" = "$version" ] || { echo "the kubelet version on $node is ${found:-unknown}, expected $version"; return 1; }
   [ "$ready" = True ] || { echo "$node is not Ready"; return 1; }
 }

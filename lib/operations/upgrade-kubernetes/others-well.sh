@@ -4,13 +4,13 @@
 . lib/operations/upgrade-kubernetes/whole-manifests.sh
 . lib/runbook/wait-for.sh
 
-api_there() { kubectl get --raw /readyz > /dev/null || { echo 'the API does not answer'; return 1; }; }
+api_there() { kubectl get --raw /readyz > /dev/null || { echo 'the Kubernetes API is not ready'; return 1; }; }
 others_well() {
   mkdir -p /var/lib/slipway/upgrade
   # two of kubeadm's upgrades on one host don't notice each other
   exec 8> /var/lib/slipway/upgrade/lock
-  flock -w 60 8 || { echo 'An earlier attempt still runs kubeadm on this host. Retry when it has ended' >&2; return 1; }
+  flock -w 60 8 || { echo 'kubeadm from an earlier attempt is still running on this host. Retry when it has finished' >&2; return 1; }
   whole_manifests /etc/kubernetes/manifests /var/lib/slipway/upgrade/manifests
   wait_for 300 'the other control planes' gate
-  wait_for 240 'the API' api_there
+  wait_for 240 'the Kubernetes API' api_there
 }

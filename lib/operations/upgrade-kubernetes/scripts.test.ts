@@ -55,12 +55,15 @@ esac`,
   });
 
   test.each([
-    { members: ',{"ID":"3","name":"c","isLearner":true,"peerURLs":["https://10.0.0.3:2380"]}', says: 'does not vote' },
-    { members: ',{"ID":"3","peerURLs":["https://10.0.0.3:2380"]}', says: 'does not vote' },
+    {
+      members: ',{"ID":"3","name":"c","isLearner":true,"peerURLs":["https://10.0.0.3:2380"]}',
+      says: 'a learner or an unstarted member',
+    },
+    { members: ',{"ID":"3","peerURLs":["https://10.0.0.3:2380"]}', says: 'a learner or an unstarted member' },
     { second: '8', says: 'different leaders' },
-    { second: '0', says: '10.0.0.2 knows no leader' },
+    { second: '0', says: '10.0.0.2 has no leader' },
     { alarms: ',"alarms":[{"memberID":"1","alarm":"NOSPACE"}]', says: 'NOSPACE' },
-    { ready: '500', says: 'https://10.0.0.2:6443/readyz answers 500' },
+    { ready: '500', says: 'https://10.0.0.2:6443/readyz returned 500' },
   ])('stays shut, and says that $says', ({ says, ...state }) => {
     const { status, stdout } = gate(state);
     expect(status).not.toBe(0);
@@ -78,7 +81,7 @@ test('a manifest that a broken-off attempt took away comes back, and newer ones 
   rmSync(at('kube-apiserver.yaml'));
   writeFileSync(at('etcd.yaml'), 'newer etcd');
   const again = run(whole);
-  expect(again.stdout).toContain('manifest of kube-apiserver was missing');
+  expect(again.stdout).toContain('kube-apiserver manifest was missing');
   expect(readFileSync(at('kube-apiserver.yaml'), 'utf8')).toBe('API server of before');
   expect(readFileSync(at('etcd.yaml'), 'utf8')).toBe('newer etcd');
 });
@@ -202,7 +205,10 @@ describe('the kubelet', () => {
   });
 
   test('behind a wrapper is left alone, and that is said', () => {
-    expect(start('/opt/wrap.sh')).toMatchObject({ status: 1, stderr: expect.stringContaining('starts /opt/wrap.sh') });
+    expect(start('/opt/wrap.sh')).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('ExecStart is /opt/wrap.sh'),
+    });
     expect(dropIns()).toBe('');
   });
 });

@@ -8,7 +8,7 @@ remove_job() { kubectl -n kube-system delete job "$try" --ignore-not-found --wai
 pod_started() {
   local phase
   phase=$(kubectl -n kube-system get pods -l "batch.kubernetes.io/job-name=$try" -o 'jsonpath={.items[*].status.phase}') || return 1
-  [[ $phase = @(Running|Succeeded) ]] || { kubectl -n kube-system get events --field-selector type=Warning -o 'jsonpath={range .items[*]}{.involvedObject.name}: {.message}{"\n"}{end}' | { grep "^$try" || echo 'its pod has not started'; } | tail -n 1; return 1; }
+  [[ $phase = @(Running|Succeeded) ]] || { kubectl -n kube-system get events --field-selector type=Warning -o 'jsonpath={range .items[*]}{.involvedObject.name}: {.message}{"\n"}{end}' | { grep "^$try" || echo 'the test pod has not started'; } | tail -n 1; return 1; }
 }
 try_job() {
   trap 'remove_job false || true' EXIT
@@ -26,8 +26,8 @@ spec:
       tolerations: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]
       containers: [{name: try, image: "$pause", imagePullPolicy: IfNotPresent}]
 YAML
-  wait_for 180 'a Job in kube-system' pod_started
+  wait_for 180 'a test Job in kube-system' pod_started
   remove_job true
   trap - EXIT
-  echo 'The cluster starts pods'
+  echo 'The test pod started successfully'
 }

@@ -11,7 +11,7 @@ whole_manifests() {
       # the kubelet reads whatever is in the folder: so it is never half there
       cp -p "$2/$name.yaml" "${1%/*}/.$name.yaml"
       mv "${1%/*}/.$name.yaml" "$1/$name.yaml"
-      echo "The manifest of $name was missing after an attempt that broke off; the one of before is back"
+      echo "The $name manifest was missing after an interrupted attempt. Restored the previous manifest"
     fi
   done
 }

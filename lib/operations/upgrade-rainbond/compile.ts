@@ -122,7 +122,7 @@ ${waitFor}
 wait_for 900 'Rainbond ${version}' has_release`,
     verify: `${has}
 ${stillHolds('has_release')}
-echo 'Every component runs Rainbond ${version}'`,
+echo 'All components run Rainbond ${version}'`,
     deadlineSeconds: { act: 930 },
     estimateSeconds: 10,
   });

@@ -2,6 +2,6 @@
 # `images_of NAME`: the images that pods of Rainbond run now, of this name without its tag. Pods that end, or have ended, don't count.
 running=
 read_images() {
-  running=$(kubectl -n rbd-system get pods -o 'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{if and (ne .status.phase "Succeeded") (ne .status.phase "Failed")}}{{range .spec.containers}}{{.image}}{{"\n"}}{{end}}{{end}}{{end}}{{end}}') || { echo 'The API does not answer'; return 1; }
+  running=$(kubectl -n rbd-system get pods -o 'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{if and (ne .status.phase "Succeeded") (ne .status.phase "Failed")}}{{range .spec.containers}}{{.image}}{{"\n"}}{{end}}{{end}}{{end}}{{end}}') || { echo 'Could not list the pods in rbd-system'; return 1; }
 }
 images_of() { awk -v name="$1:" 'index($0, name) == 1 && !seen[$0]++' <<< "$running"; }

@@ -8,6 +8,6 @@ for image in $images; do
   for found in $(images_of "${image%:*}"); do
     echo "$found"
     newest=$(printf '%s\n' "${found##*:}" "${image##*:}" | sort -V | tail -n 1)
-    [ "$newest" = "${image##*:}" ] || { echo "$found is newer than ${image##*:}: nothing was changed. Choose its release, or a later one" >&2; exit 1; }
+    [ "$newest" = "${image##*:}" ] || { echo "$found is newer than ${image##*:}, so nothing was changed. Choose the running release or a later one" >&2; exit 1; }
   done
 done

@@ -8,6 +8,6 @@ has_release() {
   read_images || return 1
   for image in $images; do
     found=$(images_of "${image%:*}" | paste -sd ' ')
-    [ "$found" = "$image" ] || { echo "${image##*/} is not all that runs of it: ${found:-nothing}"; return 1; }
+    [ "$found" = "$image" ] || { echo "expected only ${image##*/} to be running, found: ${found:-no pods}"; return 1; }
   done
 }

@@ -39,7 +39,7 @@ describe.skipIf(!hasKubectl)('the release that runs', () => {
     pods(pod(newApi));
     expect(await has()).toMatchObject({
       code: 1,
-      out: 'rainbond:v6.9.8-release is not all that runs of it: nothing\n',
+      out: 'expected only rainbond:v6.9.8-release to be running, found: no pods\n',
     });
   });
 });

@@ -78,6 +78,6 @@ mount_claims() {
   [ -n "$image" ] || image=$(kubeadm config images list --kubernetes-version "$(kubeadm version -o short)" | grep '/pause:')
   unmount_claims --timeout=90s
   pod_manifest "$image" "${used:-$wanted}" | kubectl -n "$namespace" create -f - > /dev/null
-  wait_for 600 "the volume of $namespace/${claims%% *}" pod_runs >&2
+  wait_for 600 "claim $namespace/${claims%% *} to be mounted" pod_runs >&2
   kubectl -n "$namespace" get pod "$pod" -o 'jsonpath={.spec.nodeName} {.metadata.uid}'
 }

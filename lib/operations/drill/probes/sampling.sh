@@ -50,6 +50,6 @@ fetch_samples() { # NAME
 # The newest three attempts succeeded, and none hangs.
 steady() { # NAME
   if fetch_samples "$1" && tail -n 3 "$1.samples" 2> /dev/null | awk -v now="$(date +%s)" '$3 == "ok" { good++; last = $1 } END { exit !(good == 3 && now - last < 10) }'; then return; fi
-  echo "the $1 probe doesn't succeed: $(tail -n 1 "$1.last-error" 2> /dev/null)"
+  echo "the $1 probe is failing: $(tail -n 1 "$1.last-error" 2> /dev/null)"
   return 1
 }
