@@ -87,7 +87,7 @@ test('a disk that was taken meanwhile stops the install, and keeps what it has',
   await install(page);
   await expect.poll(() => lab.ssh('node3', 'command -v kubelet || true'), slowly).toContain('kubelet');
   await lab.ssh('node3', `mkswap -q ${disk}`);
-  await expect(failureOf(page)).toContainText('is not empty any more', slowly);
+  await expect(failureOf(page)).toContainText('is no longer empty', slowly);
   await picturesOf(page, 'lab-ceph-disk-taken', () => expect(page.locator('main h1')).toBeVisible());
   expect(await lab.ssh('node3', `blkid -p ${disk}`)).toContain('swap');
   await lab.ssh('node3', `wipefs -aq ${disk}`);

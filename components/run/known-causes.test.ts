@@ -21,7 +21,7 @@ const recognised: [string, string][] = [
   ['upload-no-space', noSpace],
   [
     'own-repositories',
-    "E: Failed to fetch http://deb.example/pool/s.deb: No space left on device\nThis host's own repositories don't give: socat",
+    "E: Failed to fetch http://deb.example/pool/s.deb: No space left on device\nCould not install from this host's repositories: socat",
   ],
   [
     'certificate-expired',

@@ -38,8 +38,12 @@ const signatures: Signature[] = [
       pattern: new RegExp(`^Chart repository \\((?:${keys})\\) (?<url>\\S+): (?<said>.+)$`, 'm'),
     }),
   ),
-  // Other words stand above, of apt or dnf.
-  { id: 'own-repositories', pattern: /^This host's own repositories don't give: (?<packages>.+)$/m },
+  // Follows the output of apt or dnf. Stored runs may have the second wording.
+  {
+    id: 'own-repositories',
+    pattern:
+      /^(?:Could not install from this host's repositories|This host's own repositories don't give): (?<packages>.+)$/m,
+  },
   {
     id: 'certificate-expired',
     pattern: /x509: certificate has expired or is not yet valid: current time \S+ is after/,

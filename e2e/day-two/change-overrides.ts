@@ -102,7 +102,7 @@ export async function rejectedOverride(cluster: DayTwo): Promise<void> {
   const [, ...others] = await processes(cluster);
   const broken = "\n[plugins.'io.containerd.cri.v1.runtime'.containerd]\ndefault_runtime_name = 'missing'\n";
   const good = await runWith(cluster, (now) => ({ ...now, containerd: now.containerd + broken }));
-  await expect(succeeds(cluster)).rejects.toThrow(/CRI plugin of containerd did not start|containerd\.service failed/);
+  await expect(succeeds(cluster)).rejects.toThrow(/containerd CRI plugin did not start|containerd\.service failed/);
   await runWith(cluster, () => good);
   await succeeds(cluster);
   expect((await processes(cluster)).slice(1)).toEqual(others);

@@ -112,7 +112,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: held}}}
       await expect
         .poll(told, { timeout: 15 * 60_000 })
         .toMatch(
-          /default\/held-\S+ is held back; budgets there that allow nothing now: held \(1 pods healthy, 1 needed\)/,
+          /default\/held-\S+ cannot be evicted; PodDisruptionBudgets in its namespace that allow no disruptions: held \(1 pods healthy, 1 needed\)/,
         );
       await apply(`apiVersion: v1
 kind: Pod

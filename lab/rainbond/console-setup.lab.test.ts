@@ -109,7 +109,7 @@ describe('the administrator', () => {
     async (fault) => {
       await rainbond.startFresh(fault === 'the region is missing');
       rainbond.region = 'down';
-      expect((await accounts('set_up_accounts ours')).out).toContain('answers 500 to POST /console/users/register');
+      expect((await accounts('set_up_accounts ours')).out).toContain('returned 500 for POST /console/users/register');
       rainbond.region = 'up';
       if (fault === 'only the account was written')
         rainbond.sql('DELETE FROM tenant_enterprise; DELETE FROM tenant_info; DELETE FROM enterprise_user_perm');
@@ -135,7 +135,7 @@ describe('the administrator', () => {
     await accounts(setUp);
     await rainbond.startFresh();
     expect(readdirSync(maps)).toEqual(['slipway-rainbond-accounts']);
-    expect(await accounts('accounts_settled')).toEqual({ code: 1, out: "Rainbond's console has no account\n" });
+    expect(await accounts('accounts_settled')).toEqual({ code: 1, out: 'The Rainbond console has no accounts\n' });
   });
 });
 
@@ -157,7 +157,7 @@ describe('the test application', () => {
   test('replaces what an interrupted attempt left, and removes only its own', async () => {
     rainbond.sql(`INSERT INTO service_group (group_name, k8s_app, note) VALUES ('slipway-proof', 'shop', 'of a user')`);
     rainbond.region = 'without-queue';
-    expect((await deploy('can_deploy; create_application amd64')).out).toMatch(/answers 507 to POST .*\/deploy/);
+    expect((await deploy('can_deploy; create_application amd64')).out).toMatch(/returned 507 for POST .*\/deploy/);
     rainbond.region = 'up';
     expect(await deploy('can_deploy; create_application amd64; application_runs "$(cat component-alias)"')).toEqual({
       code: 0,

@@ -87,7 +87,7 @@ export async function carryOn({ planId, reportId: id }: PreflightJob, ways: Ways
         if (!leave.aborted) keeper.keep(next);
       },
     });
-    if (leave.aborted) throw new Error('the console is stopping');
+    if (leave.aborted) throw new Error('Slipway is stopping');
     await keeper.end(last);
   } finally {
     await keeper.close();

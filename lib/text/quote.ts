@@ -9,7 +9,7 @@ const plain = /^(?!=)[A-Za-z0-9_./:@%+=,-]+$/;
  * @throws Error for a NUL, which cannot be in a word at all
  */
 export function quote(text: string): string {
-  if (text.includes('\0')) throw new Error('a shell word cannot hold a NUL byte');
+  if (text.includes('\0')) throw new Error('a shell word cannot contain a NUL byte');
   if (plain.test(text)) return text;
   return `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,6 +1,6 @@
 import type { RuleId } from './rules';
 
-/** In the order in which they are shown; see docs/develop/decisions/004-availability-as-requirements.md for what each one means. */
+/** In the order in which they are shown. */
 export const capabilityIds = [
   'kubernetes-api',
   'etcd-quorum',

@@ -26,7 +26,7 @@ function installOwn(failures: number) {
 it('says what to do when a host’s own repositories fail, and leaves a mark for the next preflight', () => {
   const { exitCode, said, marked } = installOwn(2);
   expect({ exitCode, marked }).toEqual({ exitCode: 1, marked: true });
-  expect(said).toContain("own repositories don't give: conntrack socat");
+  expect(said).toContain("from this host's repositories: conntrack socat");
   expect(said).toContain('run preflight again');
 });
 

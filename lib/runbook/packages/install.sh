@@ -42,7 +42,7 @@ from_own_repositories() {
   if [ $status = 0 ]; then rm -f "$failed_mark"; fi
   [ $status = 1 ] || return $status
   touch "$failed_mark"
-  echo "This host's own repositories don't give: ${missing[*]}" >&2
+  echo "Could not install from this host's repositories: ${missing[*]}" >&2
   echo 'Fix the repositories and retry, or run preflight again and start a new install so that Slipway supplies the packages.' >&2
   return 1
 }

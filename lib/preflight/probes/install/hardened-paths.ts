@@ -72,7 +72,7 @@ const pathsIn = ({ paths }: CheckValues): string[] =>
 export const filesLocked: ProbeCheck = {
   ...common,
   id: 'files.locked',
-  source: 'chattr(1); the paths that the runbook writes',
+  source: 'chattr(1); paths that the install writes to',
   byHand: () => `lsattr -d /etc /etc/hosts ${accounts.join(' ')}`,
   fix: {
     script: (_context, _host, values) =>
@@ -89,7 +89,7 @@ const withoutNoexec = `$1 !~ /^#/ && index(" " points " ", " " $2 " ") && ("," $
 export const mountOptions: ProbeCheck = {
   ...common,
   id: 'mount.options',
-  source: 'mount(8) noexec, ro; the paths that the runbook writes and runs',
+  source: 'mount(8) noexec, ro; paths that the install writes to and executes from',
   byHand: () => 'findmnt -O noexec; findmnt -O ro',
   fix: {
     files: (_context, _host, values) => [
