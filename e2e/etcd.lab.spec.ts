@@ -15,10 +15,13 @@ const cluster = installedCluster();
 /** It writes from before the snapshot until after the restore. */
 let writer: Writer;
 let beforeSnapshot = 0;
+const secret = 'encrypted-by-the-api-server';
 
-test('a snapshot of etcd comes to the console, and can’t be read there or on a host', async () => {
+test('Slipway stores a snapshot encrypted, and leaves no copy on a host', async () => {
   const { facts, kubeconfig, page, running } = cluster;
-  const secret = 'whoever-reads-this-has-the-snapshot';
+  // In a ConfigMap, because etcd has no Secret in plain text.
+  const marker = 'readable-in-a-plain-snapshot';
+  await lab.kubectl('node1', `create configmap before --from-literal=word=${marker}`);
   await lab.kubectl('node1', `create secret generic before --from-literal=word=${secret}`);
   writer = await startWriting(kubeconfig);
   await expect.poll(writer.last).toBeGreaterThan(0);
@@ -27,12 +30,13 @@ test('a snapshot of etcd comes to the console, and can’t be read there or on a
   await expect(row).toContainText(/\d+\.\d+\.\d+/);
   const folder = path.join(running.dataDir, 'snapshots', planAddress(page).split('/').at(-1) ?? '');
   for (const name of await readdir(folder))
-    expect((await readFile(path.join(folder, name))).includes(secret)).toBe(false);
+    expect((await readFile(path.join(folder, name))).includes(marker)).toBe(false);
   const download = page.waitForEvent('download');
   await row.getByRole('link', { name: /^Download/ }).click();
-  expect((await readFile(await (await download).path())).includes(secret)).toBe(true);
+  const plain = await readFile(await (await download).path());
+  expect([plain.includes(marker), plain.includes(secret)]).toEqual([true, false]);
   for (const { name } of facts.hosts)
-    expect(await lab.ssh(name, `grep -rlF ${secret} /var/lib/slipway /run/slipway /tmp /root || true`)).toBe('');
+    expect(await lab.ssh(name, `grep -rlF ${marker} /var/lib/slipway /run/slipway /tmp /root || true`)).toBe('');
 });
 
 test('etcd is wrecked on every host; the whole cluster goes back to the snapshot, and a client loses only what it wrote in between', async () => {
@@ -54,9 +58,8 @@ test('etcd is wrecked on every host; the whole cluster goes back to the snapshot
   // As the page of the restore says.
   expect(lost).toContain(beforeWreck);
   expect(lost.filter((id) => id <= beforeSnapshot || id > beforeWreck)).toEqual([]);
-  const there = await lab.kubectl('node1', 'get secrets,configmaps -n default -o name');
-  expect(there).toContain('secret/before');
-  expect(there).not.toContain('configmap/later');
+  expect(atob(await lab.kubectl('node1', "get secret before -o 'jsonpath={.data.word}'"))).toBe(secret);
+  expect(await lab.kubectl('node1', 'get configmaps -o name')).not.toContain('configmap/later');
   expect(await lab.votingMembers()).toBe(3);
   // New pods start, so scheduler, controllers, kubelets and the pod network work with the older state.
   for (const owner of ['deployment/coredns', 'daemonset/kube-proxy'])
