@@ -30,7 +30,7 @@ const steps = async () => (await prepareJoin('p')).runbook?.steps ?? [];
 test('new hosts get the version, the address of the API and the folder of etcd that the cluster has, not its plan', async () => {
   const all = await steps();
   const of = (id: string) => all.find((step) => step.id === id);
-  expect(of('kubelet/node-4')?.verify).toContain('needed v1.36.3');
+  expect(of('kubelet/node-4')?.verify).toContain('expected v1.36.3');
   expect(of('join-worker/node-4')?.files[0]?.content).toContain('apiServerEndpoint: api.inside.example:6443');
   expect(of('join-etcd/node-2')?.act).toMatch(/^data='?\/data\/etcd/m);
 });
