@@ -23,7 +23,7 @@ function verdictOf(capability: CapabilityId, from = model) {
 it('counts what is hit worst, and of what is up the thing that a reader counts first', () => {
   expect(verdictNumbers(t, model, verdictOf('storage-io'))).toBe('0 of 1 NFS servers');
   expect(verdictNumbers(t, model, verdictOf('application-entry'))).toBe('2 of 3 gateways');
-  expect(verdictNumbers(t, model, verdictOf('builds'))).toBe('2 of 3 hosts for the queue');
+  expect(verdictNumbers(t, model, verdictOf('builds'))).toBe('2 of 3 hosts can run the message queue');
 });
 
 it('says of what no host has a part in that its owner declares it', () => {

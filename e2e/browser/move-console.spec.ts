@@ -57,7 +57,7 @@ test('the move shows every script on the host that was chosen, and asks for the 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Move the console into old-cluster');
   await expect(main()).toContainText('restored into database console at 10.0.9.3');
   await expect(main()).toContainText('aren’t migrated');
-  await page.getByRole('combobox', { name: 'Host that runs the Docker console' }).click();
+  await page.getByRole('combobox', { name: 'Host that runs the Rainbond console in Docker' }).click();
   await page.getByRole('option', { name: /^node-2/ }).click();
   await page.getByRole('textbox', { name: 'Container' }).fill('ui-of-2023');
   const ask = page.getByRole('button', { name: 'Move the console…' });

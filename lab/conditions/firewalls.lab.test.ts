@@ -39,8 +39,8 @@ describe('firewalld on one host and ufw on the other', slow, () => {
     await labSh(`ufw allow from ${labAddress('node2')}`, 'node2');
     before = await rules();
     const { of, text } = await preflightOnLab(await planned(), ['firewall.kept', ...probes]);
-    expect(text('firewall.kept')).toContain('firewalld doesn’t admit the cluster yet');
-    expect(text('firewall.kept', 'node2')).toContain('ufw doesn’t admit the cluster yet');
+    expect(text('firewall.kept')).toContain('firewalld doesn’t allow cluster traffic yet');
+    expect(text('firewall.kept', 'node2')).toContain('ufw doesn’t allow cluster traffic yet');
     for (const host of hosts)
       for (const check of probes) expect(of(check, host), check).not.toMatchObject({ state: 'finding' });
     expect(of('port.pair')).toMatchObject({ state: 'not-run', values: { firewall: 'firewalld' } });
