@@ -1,6 +1,8 @@
 import { expect, type Page, test } from '@playwright/test';
 import { longestSilenceMs } from '../bench/parts/outage';
-import { buildPlan } from '../lib/plan/testing/build-plan';
+import { newPlan } from '../lib/plan/new-plan';
+import { planSchema } from '../lib/plan/schema';
+import { lowerCpuRequests } from './smoke/storage';
 import { acceptFewProcessors, chooseCeph, dropDisk, giveDisk, makeCephModest } from './testing/ceph';
 import { openTab } from './testing/cluster-page';
 import { type RunningConsole, startConsole } from './testing/console';
@@ -83,10 +85,14 @@ test.beforeAll(async ({ browser }) => {
   await bundleWithRainbond(onCeph ? 'ceph' : 'mysql');
   const fresh = await lab.fresh(3);
   facts = { ...fresh, hosts: fresh.hosts.map((host, index) => ({ ...host, name: names[index] ?? host.name })) };
-  const rainbond = { kind: '6.x' as const, installVersion: 'v6.9.3-release' };
+  // The bundle must have the images of everything that the template turns on.
+  const template = newPlan('real', 'rainbond-three-hosts');
   const plan = (version: string) =>
-    buildPlan(['all mysql', 'all mysql', 'all mysql'], {
-      ...{ kubernetes: { version }, rainbond, database: { kind: 'mysql-group' } },
+    planSchema.parse({
+      ...template,
+      kubernetes: { ...template.kubernetes, version },
+      storage: { kind: 'storage-class', name: sharedClass },
+      rainbond: { ...template.rainbond, installVersion: 'v6.9.3-release' },
     });
   labImages = facts.bundle;
   if (onCeph) await lab.run('disk', ...facts.hosts.map(labName));
@@ -121,6 +127,7 @@ test('it is installed, and every proof is green', async () => {
   await review(page);
   const pressed = await install(page);
   await (onCeph ? nameMysqlImages(facts.hosts).then(makeCephModest) : storageForRainbond());
+  await lowerCpuRequests();
   await rainbondRuns(page, mostMinutes);
   const seconds = (Date.now() - pressed) / 1000;
   console.log(`three bare hosts and Rainbond: ${seconds.toFixed(0)} s`);
