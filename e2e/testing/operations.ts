@@ -170,9 +170,10 @@ export async function nextBundle(facts: LabFacts): Promise<string | null> {
   if (!existsSync(maker)) return null;
   const next = path.join(path.dirname(facts.bundle), 'bundle-next');
   await exec(maker, [next], { env: { ...process.env, LAB_BUNDLE: facts.bundle } });
-  // Packages of the distribution are the same for both: an install of the plan asks for them.
-  const packages = `cp -r "$0/packages" "$1/" && grep ' packages/' "$0/sha256sums.txt" >> "$1/sha256sums.txt"`;
-  await exec('bash', ['-c', packages, facts.bundle, next]);
+  // An install of the plan also needs the system packages and the add-ons' images, which are the same for both versions.
+  const shared = `cp -r "$0/packages" "$1/" && cp "$0"/images/stand-in-* "$1/images/" &&
+    grep -E ' (packages/|images/stand-in-)' "$0/sha256sums.txt" >> "$1/sha256sums.txt"`;
+  await exec('bash', ['-c', shared, facts.bundle, next]);
   return next;
 }
 
