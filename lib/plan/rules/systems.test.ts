@@ -325,6 +325,15 @@ describe('plan.host.leftover', () => {
       },
     ],
   });
+
+  test('warns about a new host, but not about the hosts of the installed cluster', () => {
+    const plan = samplePlan();
+    const facts = sampleFactsOf(plan);
+    for (const each of Object.values(facts)) if (each) each.leftovers = ['/etc/kubernetes'];
+    const installed = { ...plan, hosts: plan.hosts.slice(1) };
+    const findings = planHostLeftover.check({ plan, facts, bundle: null, installed });
+    expect(findings.map(({ hosts }) => hosts)).toEqual([['node-1']]);
+  });
 });
 
 describe('plan.host.port', () => {

@@ -81,8 +81,11 @@ export const planHostCgroup = hostRule('plan.host.cgroup', ({ cgroup }, _host, {
     : [],
 );
 
-export const planHostLeftover = hostRule('plan.host.leftover', ({ leftovers }) =>
-  leftovers.length > 0 ? [{ severity: 'warn', values: { found: leftovers.join(', ') } }] : [],
+/** On a host of the installed cluster, these are the cluster's own files. */
+export const planHostLeftover = hostRule('plan.host.leftover', ({ leftovers }, host, { installed }) =>
+  leftovers.length > 0 && !installed?.hosts.some(({ address }) => address === host.address)
+    ? [{ severity: 'warn', values: { found: leftovers.join(', ') } }]
+    : [],
 );
 
 /** Who listens on those ports once this plan is installed: their ports are taken because they are theirs. */
