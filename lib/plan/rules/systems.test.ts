@@ -345,6 +345,27 @@ describe('plan.host.port', () => {
       }),
     });
 
+  test.each([
+    { title: 'a pod where the gateway is installed', inPod: true, before: () => {}, blocks: false },
+    { title: 'a host process where the gateway is installed', inPod: undefined, before: () => {}, blocks: true },
+    { title: 'a pod on a host that is new', inPod: true, before: (plan: Plan) => plan.hosts.shift(), blocks: true },
+    {
+      title: 'a pod in a cluster without Rainbond',
+      inPod: true,
+      before: (plan: Plan) => Object.assign(plan, { rainbond: { kind: 'none' } }),
+      blocks: true,
+    },
+  ])('port 80 is used by $title', ({ inPod, before, blocks }) => {
+    const plan = samplePlan(withRainbond);
+    const installed = structuredClone(plan);
+    before(installed);
+    const facts = sampleFacts('10.0.0.11', (facts) => {
+      facts.listening = [{ port: 80, protocol: 'tcp', process: 'envoy', ...(inPod && { inPod }) }];
+    });
+    const findings = planHostPort.check({ plan, facts: { 'node-1': facts }, bundle: null, installed });
+    expect(findings).toHaveLength(blocks ? 1 : 0);
+  });
+
   testRule(planHostPort, {
     accepted: [
       { title: 'the cluster’s own API server', facts: listening(6443, 'kube-apiserver') },

@@ -11,7 +11,7 @@ import { judgeOs, supportedVersions } from '@/lib/plan/hosts/os-family';
 import { isReachedBySsh } from '@/lib/plan/hosts/ssh-hosts';
 import { portsOf } from '@/lib/plan/network/host-ports';
 import { labelOf } from '@/lib/plan/network/node-networks';
-import { type Found, hostRule, rule } from '@/lib/plan/rule';
+import { type Found, hostRule, type RuleContext, rule } from '@/lib/plan/rule';
 
 /** Not reached is not the same as healthy: every rule below that reads facts says nothing about such a host. */
 export const planFactsMissing = rule('plan.facts.missing', 'hosts', ({ plan, facts }) => {
@@ -91,15 +91,21 @@ export const planHostLeftover = hostRule('plan.host.leftover', ({ leftovers }, h
 /** Who listens on those ports once this plan is installed: their ports are taken because they are theirs. */
 const own = /^(kube|etcd|containerd|flanneld|keepalived|calico|cilium|nginx|openresty|apisix|rbd|rsync|rke2|k3s)/;
 
+const runsGateway = (installed: RuleContext['installed'], address: string) =>
+  installed?.hosts.some(
+    (host) => host.address === address && portsOf(installed, host).some(({ use }) => use === 'gateway'),
+  );
+
 /** A port of the host's roles that another program has: what needs it would not start, and say only "address in use". */
-export const planHostPort = hostRule('plan.host.port', ({ listening }, host, { plan }) =>
+export const planHostPort = hostRule('plan.host.port', ({ listening }, host, { plan, installed }) =>
   portsOf(plan, host).flatMap(({ port, protocol, use }): Judgement[] => {
     // A socket without a process is the kernel's (VXLAN, NFS), or could not be looked into.
     const holder = listening.find(
       (each) => each.port === port && each.protocol === protocol && each.process !== '' && !own.test(each.process),
     );
-    // Services of the plan are pods with usual names, such as mysqld. Preflight tells whose cluster it is; gateways share theirs with other ingresses.
-    if (holder?.inPod && use !== 'gateway') return [];
+    // The plan's services are pods with common process names, such as mysqld; preflight checks whose cluster they are in.
+    // A pod on a gateway port may be another ingress controller, unless Rainbond's gateway is installed on this host.
+    if (holder?.inPod && (use !== 'gateway' || runsGateway(installed, host.address))) return [];
     if (holder?.process === 'haproxy' && nodeBalancerOf(plan)) return [];
     return holder ? [{ severity: 'block', values: { port, protocol, found: holder.process, use } }] : [];
   }),
