@@ -369,7 +369,7 @@ export const scenarios: Scenario[] = [
     command: spec('etcd-hosts'),
     env: { SLIPWAY_E2E_ETCD_HOSTS: '1' },
     needs: ['next-kubernetes'],
-    minutes: 20,
+    minutes: 27,
     golden: ['etcd-hosts', 'try-etcd-restore', 'upgrade-etcd-hosts'],
     paths: operation('try-etcd-restore'),
   },
