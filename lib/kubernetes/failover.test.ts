@@ -15,5 +15,5 @@ test('the first way that works is taken, and is the first to be tried again', as
   await expect(ways.use(ask)).rejects.toThrow('a');
   expect(tried).toEqual(['a', 'b', 'b', 'c', 'a']);
   await expect(ways.use(ask, () => false)).rejects.toThrow('b');
-  await expect(new Failover<string>([]).use(ask)).rejects.toThrow('no way');
+  await expect(new Failover<string>([]).use(ask)).rejects.toThrow('no endpoint is available');
 });
