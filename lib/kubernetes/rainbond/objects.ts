@@ -17,6 +17,7 @@ export type RainbondCluster = {
   spec?: {
     installVersion?: string;
     suffixHTTPHost?: string;
+    nodesForGateway?: { name?: string }[];
     rainbondImageRepository?: string;
     regionDatabase?: { host?: string; port?: number; username?: string; password?: string; name?: string };
     uiDatabase?: { host?: string; port?: number; username?: string; password?: string; name?: string };

@@ -4,7 +4,7 @@ import { podReady, podState } from '../cluster-state';
 import { causesOf } from './causes-of';
 import { neverTrue } from './detectors/conditions';
 import { isOperator, Look, nameOf, statusesOf } from './look';
-import { operatorName, type RainbondObjects, type RbdComponent } from './objects';
+import { operatorName, type RainbondCluster, type RainbondObjects, type RbdComponent } from './objects';
 import type { ComponentPod, RainbondComponent, RainbondState } from './state';
 
 /** All that is known of Rainbond at `now`; null while nothing of it is there. */
@@ -22,7 +22,7 @@ export function rainbondState(objects: RainbondObjects, now: number): RainbondSt
     components: [
       ...operatorOf(pods),
       ...components
-        .map((component) => componentOf(component, pods))
+        .map((component) => componentOf(component, pods, cluster))
         // One that was used before, and still has pods, is shown with them.
         .filter(({ name, pods }) => pods.length > 0 || !idle.includes(name))
         .toSorted((a, b) => (a.name < b.name ? -1 : 1)),
@@ -36,17 +36,23 @@ export function rainbondState(objects: RainbondObjects, now: number): RainbondSt
 /** The operator is no RbdComponent, and everything hangs on it: it stands first. */
 function operatorOf(pods: V1Pod[]): RainbondComponent[] {
   const own = pods.filter((pod) => isOperator(pod) && isShown(pod));
-  return own.length === 0 ? [] : [withPods({ name: operatorName, wanted: 1, image: '' }, own)];
+  // Its Deployment isn't watched. The largest ReplicaSet gives the replica count, also during a rollout.
+  const active = own.filter((pod) => pod.status?.phase !== 'Failed');
+  const sets = Map.groupBy(active, (pod) => pod.metadata?.labels?.['pod-template-hash']);
+  const wanted = Math.max(1, ...[...sets.values()].map((set) => set.length));
+  return own.length === 0 ? [] : [withPods({ name: operatorName, wanted, image: '' }, own)];
 }
 
-function componentOf(component: RbdComponent, pods: V1Pod[]): RainbondComponent {
+function componentOf(component: RbdComponent, pods: V1Pod[], cluster: RainbondCluster | null): RainbondComponent {
   const name = nameOf(component);
   const named = new Set(component.status?.pods?.map((pod) => pod.name));
   const own = pods.filter(
     (pod) => (pod.metadata?.labels?.name === name || named.has(nameOf(pod))) && !isOperator(pod) && isShown(pod),
   );
   const { replicas, readyReplicas = 0 } = component.status ?? {};
-  const wanted = replicas ?? component.spec?.replicas ?? 1;
+  // The 6.x operator runs one gateway on each gateway node, but reports the chart's replica count.
+  const gateways = name === 'rbd-gateway' ? cluster?.spec?.nodesForGateway?.length : 0;
+  const wanted = gateways || (replicas ?? component.spec?.replicas ?? 1);
   const shown = withPods({ name, wanted, image: component.spec?.image ?? '' }, own);
   // The operator stops looking once a component was ready: pods know better. Without any, its word is all there is.
   return own.length === 0 && named.size > 0 ? { ...shown, ready: readyReplicas } : shown;
