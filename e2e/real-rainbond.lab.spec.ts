@@ -154,6 +154,8 @@ test('the cluster page says what is there now, and why a part of Rainbond is dow
   for (const { name } of facts.hosts) await expect(page.locator(`[data-node="${name}"]`)).toContainText('%');
   await openTab(page, 'Overview');
   await expect(page.locator('[data-component="rbd-mq"]')).toContainText('one replica');
+  await expect(page.locator('[data-component="rbd-gateway"]')).toContainText('3/3');
+  await expect(page.locator('[data-component="rainbond-operator"]')).toContainText('2/2');
   await picture(page, 'lab-cluster-en-light');
   await noCause(page);
   for (const [cause, spec] of Object.entries(faults)) {
@@ -165,12 +167,15 @@ kind: PersistentVolumeClaim
 metadata: {name: without-storage, namespace: rbd-system}
 spec: {storageClassName: missing, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`,
       );
-    await lab.kubectl(
-      stays,
-      `-n rbd-system patch deployment rbd-mq -p '{"spec":{"strategy":{"$patch":"replace","type":"Recreate"},"template":{"spec":${spec}}}}'`,
-    );
     const on = Date.now();
-    await expect(page.locator(`[data-cause="${cause}"]`).first()).toBeVisible();
+    // The stand-in's operator restores its own fields every 30 seconds, possibly before the fault shows.
+    await expect(async () => {
+      await lab.kubectl(
+        stays,
+        `-n rbd-system patch deployment rbd-mq -p '{"spec":{"strategy":{"$patch":"replace","type":"Recreate"},"template":{"spec":${spec}}}}'`,
+      );
+      await expect(page.locator(`[data-cause="${cause}"]`).first()).toBeVisible({ timeout: 15_000 });
+    }).toPass({ timeout: 120_000 });
     console.log(`${cause} told after ${((Date.now() - on) / 1000).toFixed(1)} s`);
     await lab.kubectl(stays, '-n rbd-system rollout undo deployment rbd-mq');
     await lab.kubectl(stays, '-n rbd-system delete pvc without-storage --ignore-not-found --wait=false');
