@@ -79,7 +79,11 @@ test('after a failed install it has the run and the hosts that answer, and says 
   expect(files['slipway/runs/1-install.log']).toContain('no space left');
   expect(files['slipway/plan.yaml']).toContain('node-3');
   expect(files['hosts/node-1/leaky.log']).toBe(`saw [redacted] [redacted] [redacted] ${secrets.foreign}\n`);
-  for (const line of [/^cluster\tthe cluster is not installed/m, /^hosts\/node-2\tcredential-missing/m, /absent.txt\t.* isn’t installed/])
+  for (const line of [
+    /^cluster\tthe cluster is not installed/m,
+    /^hosts\/node-2\tcredential-missing/m,
+    /absent.txt\t.* isn’t installed/,
+  ])
     expect(files['missing.txt']).toMatch(line);
 });
 
