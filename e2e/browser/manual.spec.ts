@@ -58,7 +58,8 @@ test('a finding links to its page', async () => {
   await importPlan(page, running.url, planToYaml(plan));
   await page.goto(`${planAddress(page)}/review`);
   const link = page.locator('a[href="/manual/install/overrides"]').first();
-  await link.scrollIntoViewIfNeeded();
+  // The page may render the link again while it loads, and this action doesn't retry.
+  await expect(() => link.scrollIntoViewIfNeeded()).toPass({ timeout: 30_000 });
   await picture(page, 'manual-finding');
   const opened = page.context().waitForEvent('page');
   await link.click();
