@@ -96,9 +96,9 @@ test.each([
   [
     'fields that don’t go together',
     'b: {sudoPassword: x}\na: {passphrase: hunter2}',
-    /^secrets\.yaml:2:1 {2}These fields/,
+    /^secrets\.yaml:2:1 {2}Invalid combination/,
   ],
-  ['a key and a password', 'a: {privateKeyFile: x, password: hunter2}', /^secrets\.yaml:1:1 {2}These fields/],
+  ['a key and a password', 'a: {privateKeyFile: x, password: hunter2}', /^secrets\.yaml:1:1 {2}Invalid combination/],
   ['a key file that is not there', 'a: {privateKeyFile: hunter}', /^secrets\.yaml:1:21 {2}.*can’t be read: ENOENT/],
 ])('%s has its line and column, and nothing of the file is quoted', async (_what, yaml, said) => {
   const text = await refusal(yaml);
