@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { longestSilenceMs } from '../bench/parts/outage';
+import { lowerCpuRequests } from './smoke/storage';
 import { type RunningConsole, startConsole } from './testing/console';
 import { field, install, openStep, pageErrors, review } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
@@ -18,8 +19,8 @@ import {
 import { endsWell } from './testing/run-log';
 
 /**
- * The lab's stand-in for Rainbond gets a newer release while an application behind its gateway is asked. The first upgrade is cancelled in its middle, and another one goes on from there.
- * Asked for by name: see docs/develop/testing.md.
+ * The Rainbond stand-in is upgraded while an application behind its gateway receives requests. The first upgrade is cancelled
+ * halfway, and a second one resumes it.
  */
 test.describe.configure({ mode: 'serial' });
 const asked = process.env.SLIPWAY_E2E_UPGRADE_RAINBOND === '1';
@@ -27,7 +28,7 @@ test.skip(() => !asked, 'runs as a scenario: see e2e/scenarios.ts');
 
 const release = '6.9.8';
 const image = `v${release}-release`;
-/** Gateways are replaced one at a time, while another host takes the entry's address: milliseconds that the test allows without an answer. */
+/** The longest outage allowed. Gateways are replaced one at a time, while another host takes over the virtual IP. */
 const mostSilenceMs = 60_000;
 
 let facts: LabFacts;
@@ -45,6 +46,7 @@ test.beforeAll(async ({ browser }) => {
   page = await browser.newPage();
   errors = pageErrors(page);
   plan = await clusterOfThree(page, running.ownerLink, facts);
+  await lowerCpuRequests();
   const database = await startMysql();
   await page.goto(plan);
   await planRainbond(page, facts, database);
@@ -73,7 +75,7 @@ async function start(): Promise<void> {
   await startTyped(page, 'Upgrade Rainbond…', 'lab', 'Upgrade lab');
 }
 
-test('the page says which release comes, that the database needs a backup, and where the way back ends', async () => {
+test('the review names the release, the missing database backup and the last point for a rollback', async () => {
   test.setTimeout(3 * 60_000);
   await upgradePage();
   await expect(page.getByText(`Rainbond will be upgraded from 6.9.3 to ${release}`)).toBeVisible({ timeout: 60_000 });
@@ -83,12 +85,12 @@ test('the page says which release comes, that the database needs a backup, and w
   expect(await releases()).toEqual(new Set(['v6.9.3-release']));
 });
 
-test('an upgrade that is cancelled in its middle goes on when it is started again, and the application is reached meanwhile', async () => {
+test('a cancelled upgrade resumes, and the application stays reachable', async () => {
   test.setTimeout(25 * 60_000);
   const polling = pollEntry(facts);
   const began = Date.now();
   await start();
-  // The chart is there, and no component has been waited for.
+  // The chart is applied, and the run has not waited for any component yet.
   const wished = () =>
     lab.kubectl('node1', "-n rbd-system get rainbondcluster rainbondcluster -o 'jsonpath={.spec.installVersion}'");
   await expect.poll(wished, { timeout: 6 * 60_000, intervals: [500] }).toBe(image);
