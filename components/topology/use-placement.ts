@@ -57,8 +57,9 @@ export function usePlacement(topology: Topology): Laid | null {
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the question stands for the graph
   useEffect(() => {
-    if (answers.has(question)) return;
+    if (answer) return;
     if (answers.size === 0) recall();
+    // An earlier request for the same graph may also have finished between the render and this effect.
     if (answers.has(question)) return setAnswered(question);
     let current = true;
     elkLayouter()
@@ -84,7 +85,7 @@ let engine: Promise<Layouter> | undefined;
 
 /**
  * ELK is 1.5 MB of script: loaded when the first diagram asks, once, and run in a worker, so that no key press waits for
- * it. Where there are no workers (tests) it runs here.
+ * it. It runs in the page if there are no workers (tests) or the worker's script fails to load.
  */
 export function elkLayouter(): Promise<Layouter> {
   engine ??= typeof Worker === 'undefined' ? inProcess() : inWorker();
@@ -99,8 +100,14 @@ async function inProcess(): Promise<Layouter> {
 
 async function inWorker(): Promise<Layouter> {
   const { default: Elk } = await import('elkjs/lib/elk-api.js');
-  const elk = new Elk({
-    workerFactory: () => new Worker(new URL('./elk-worker.ts', import.meta.url), { type: 'module' }),
+  const worker = new Worker(new URL('./elk-worker.ts', import.meta.url), { type: 'module' });
+  const elk = new Elk({ workerFactory: () => worker });
+  // ELK ignores the worker's errors, so its promises would never settle.
+  return new Promise((resolve) => {
+    worker.addEventListener('error', (event) => {
+      event.preventDefault();
+      resolve(inProcess());
+    });
+    void elk.knownLayoutCategories().then(() => resolve((graph) => elk.layout(graph)));
   });
-  return (graph: ElkNode) => elk.layout(graph);
 }

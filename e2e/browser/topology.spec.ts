@@ -121,6 +121,21 @@ test('a service of the palette opens its step of the form, and goes with Delete'
   await expect(page.getByRole('radio', { name: 'Built-in' })).toBeChecked();
 });
 
+test('the diagram appears although the script of its layout worker fails to load', async ({ browser }) => {
+  // Without the stored layouts of the first page.
+  const context = await browser.newContext({ storageState: { cookies: await page.context().cookies(), origins: [] } });
+  let refused = 0;
+  await context.route(/turbopack-worker/, (route) => {
+    refused++;
+    return route.abort();
+  });
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await expect(other.locator('.react-flow__node[data-id="host:0"]')).toBeVisible();
+  expect(refused).toBe(1);
+  await context.close();
+});
+
 test('a diagram whose places take long shows its outline until they are there', async () => {
   await page.addInitScript(() => {
     // places that this browser knows already
