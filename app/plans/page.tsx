@@ -8,7 +8,8 @@ import { mutedUntil, readMutes } from '@/lib/alerts/mutes';
 import { requireUser } from '@/lib/auth/current-user';
 import { allowed } from '@/lib/auth/permissions';
 import { backupState } from '@/lib/backups/worker';
-import { kubeconfigEndOf } from '@/lib/cluster/installed';
+import { baselineOf } from '@/lib/cluster/baseline';
+import { installedOf, kubeconfigEndOf } from '@/lib/cluster/installed';
 import { plansWithPausedSchedules } from '@/lib/operations/schedules/schedules';
 import { findingsOf } from '@/lib/plan/findings';
 import { listCredentials } from '@/lib/store/credentials';
@@ -43,9 +44,13 @@ export default async function Plans() {
       .flatMap(({ document, ...plan }) => (document ? [{ ...plan, document }] : []))
       .map(async (plan) => {
         const { id, revision, document, updatedAt, updatedBy, lastRun } = plan;
-        // Without the bundle: reading it can take long, and the plan's own page says what is wrong with it.
         const facts = await factsOf(document.hosts);
-        const findings = findingsOf({ plan: document, facts, bundle: null, credentials, now });
+        // A revision that a newer Slipway wrote must not take the whole list down.
+        const installed = await installedOf(id)
+          .then((cluster) => cluster && baselineOf(cluster))
+          .catch(() => null);
+        // Without the bundle: reading it can take long, and the plan's own page says what is wrong with it.
+        const findings = findingsOf({ plan: document, facts, bundle: null, credentials, now, installed });
         const endsAt = plan.installed ? await kubeconfigEndOf(id) : null;
         const count = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
         return {

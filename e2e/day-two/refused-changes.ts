@@ -11,7 +11,13 @@ export async function refusedChanges(page: Page, planAddress: string): Promise<v
     (await page.request.fetch(url, { method, data, headers: { origin } })).json();
   const stored = async () => answers.storedPlan.parse(await send('GET', api));
   const review = async (of = api) => answers.review.parse(await send('GET', `${of}/review`));
+  const blockingInList = async () => {
+    await page.goto(`${origin}/plans`);
+    const row = page.getByRole('listitem').filter({ has: page.locator(`a[href="${pathname}"]`) });
+    return Number(/(\d+) blocking/.exec(await row.ariaSnapshot())?.[1] ?? 0);
+  };
   const { plan, revision } = await stored();
+  const blockingBefore = await blockingInList();
 
   const kubernetes = { ...plan.kubernetes, podCidr: '10.200.0.0/16' };
   const edited = {
@@ -20,7 +26,9 @@ export async function refusedChanges(page: Page, planAddress: string): Promise<v
     hosts: plan.hosts.slice(0, -1),
     adminNetworks: ['host-subnets', '10.7.0.0/24'],
   };
-  await send('PUT', api, { baseRevision: revision, plan: edited });
+  await send('PUT', api, { baseRevision: revision, plan: { ...plan, kubernetes } });
+  expect(await blockingInList()).toBe(blockingBefore + 1);
+  await send('PUT', api, { baseRevision: (await stored()).revision, plan: edited });
   expect(await review()).toMatchObject({
     ready: false,
     changes: [
