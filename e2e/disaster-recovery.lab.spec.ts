@@ -80,7 +80,7 @@ test('one backup goes to S3, and no secret into its log', async () => {
   await openBackups(page);
   await expect(page.locator('[data-backup]')).toHaveCount(1);
   await page.getByRole('button', { name: 'Check now' }).click();
-  await expect(page.getByText('all data were read and are intact')).toBeVisible({ timeout: 180_000 });
+  await expect(page.getByText('all data was read and is intact')).toBeVisible({ timeout: 180_000 });
   await picturesOf(page, 'lab-recovery-tab', () => expect(page.locator('[data-backup]')).toBeVisible());
 });
 

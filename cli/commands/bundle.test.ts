@@ -73,7 +73,7 @@ test('a system without public repositories gets its packages from the one that i
     code: 1,
     err: expect.stringContaining('Mount the ISO'),
   });
-  await expect(make({ distribution, repository: ['http://me:secret@a/b'] })).rejects.toThrow(/contains a login/);
+  await expect(make({ distribution, repository: ['http://me:secret@a/b'] })).rejects.toThrow(/contains credentials/);
   const repository = ['BaseOS', 'AppStream'].map(
     (part) => `https://dl.rockylinux.org/pub/rocky/9/${part}/$basearch/os`,
   );

@@ -24,7 +24,7 @@ const balanced: Parameters<typeof samplePlan>[0] = (plan) => {
 test('without a failure: what the plan survives', async () => {
   const { code, stdout } = call(await folderWith(balanced));
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^Survives any 1 of 3 hosts/);
+  expect(stdout).toMatch(/^Survives losing any 1 of 3 hosts/);
   expect(stdout).toContain('etcd quorum: up (3 of 3 members, quorum 2)');
 });
 

@@ -52,6 +52,6 @@ test('an offline plan has no sources: they are chosen here, or taken of another 
 test('an online plan says itself whom to ask', async () => {
   const online = await shown({ kind: 'online', mirror: '', sources: sourcePresets.china }, rocky, 'zh');
   expect(online.text).toContain('按方案的设置');
-  expect(online.text).not.toContain('使用其他方案的来源');
+  expect(online.text).not.toContain('使用其他方案的下载来源');
   expect(online.canMake).toBe(true);
 });

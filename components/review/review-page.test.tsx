@@ -104,7 +104,7 @@ test('a claim that says no size is told without one', async () => {
   const en = await uninstall(inventory);
   expect(en).toContain('sized 10 GiB, nfs-client: its data is deleted');
   expect(en).toContain('unsized no class: its volume is released and retained');
-  expect(await uninstall(inventory, 'zh')).toContain('保留卷，不再绑定');
+  expect(await uninstall(inventory, 'zh')).toContain('卷将解除绑定并保留');
 });
 
 const move = (search: Record<string, string>, change: Partial<ReviewPageProps> = {}, language: 'en' | 'zh' = 'en') => {
@@ -268,7 +268,7 @@ test('the page of an upgrade names what will be gone and who uses it, what block
   expect(text).toContain(
     'v1.32.1 isn’t available yet: Kubernetes upgrades one minor version at a time. Upgrade to v1.37.3 first',
   );
-  expect(text).toContain('web/never: budget never-budget requires all 2 pods to be available');
+  expect(text).toContain('web/never: PodDisruptionBudget never-budget requires all 2 pods to be available');
   expect(text).toContain('registry.k8s.io/kube-apiserver:v1.37.3');
   expect(text).toContain('etcd 3.6.8 is first upgraded to a newer patch');
   expect(text).toContain('After the last control plane is upgraded to v1.37.3, you can’t roll back to v1.36.3');

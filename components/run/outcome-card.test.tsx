@@ -51,7 +51,9 @@ test.each(languages)(
     const url = 'http://10.0.0.101:7070';
     const html = await cardOf('rainbond-6', language, url);
     expect(html.match(new RegExp(`<a[^>]*href="${url}"`, 'g'))).toHaveLength(2);
-    expect(html).toContain({ en: 'register in the Rainbond console now', zh: '请在该页面注册' }[language]);
+    expect(html).toContain(
+      { en: 'register in the Rainbond console now', zh: '请立即在 Rainbond 控制台注册' }[language],
+    );
   },
 );
 

@@ -56,7 +56,7 @@ test('every field has its label', async () => {
 });
 
 test('nothing to show says why', async () => {
-  expect(await htmlOf(<AuditLogPage {...page} />)).toContain('No actions are recorded yet');
+  expect(await htmlOf(<AuditLogPage {...page} />)).toContain('No actions recorded yet');
   expect(await htmlOf(<AuditLogPage {...page} filters={{ person: 'u1' }} />)).toContain('No action matches');
   const problem = { field: 'from', found: 'yesterday' } as const;
   const html = await htmlOf(<AuditLogPage {...page} problem={problem} />);

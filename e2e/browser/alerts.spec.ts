@@ -46,7 +46,7 @@ test('the start page shows a healthy cluster, and that nobody would be told', as
   await startPageSays('healthy');
   await picture(page, 'plans-healthy-en-light');
   await page.getByRole('link', { name: 'Open alert settings' }).click();
-  await expect(page.getByText('No channel yet')).toBeVisible();
+  await expect(page.getByText('No channels yet')).toBeVisible();
 });
 
 test('a channel is added and tested; a refusal with HTTP 200 is a failure, and the URL never returns', async () => {

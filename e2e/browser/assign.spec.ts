@@ -27,9 +27,12 @@ const dialog = () => page.getByRole('dialog', { name: 'Assign roles' });
 
 test('the empty page says what its templates survive', async () => {
   for (const [name, lines] of [
-    ['Highly available Rainbond on three hosts', ['survives any 1 host', 'not 2 hosts: etcd needs 2 of 3']],
-    ['Three hosts', ['survives any 1 host', 'not 2 hosts: etcd needs 2 of 3']],
-    ['Six hosts', ['survives any 1 host, any 1 rack', '2 hosts: survives 12 of 15 pairs']],
+    [
+      'Highly available Rainbond on three hosts',
+      ['tolerates 1 host failure', 'not 2 host failures: etcd needs 2 of 3 members'],
+    ],
+    ['Three hosts', ['tolerates 1 host failure', 'not 2 host failures: etcd needs 2 of 3 members']],
+    ['Six hosts', ['tolerates 1 host or 1 rack failure', '2 host failures: tolerates 12 of 15 combinations']],
   ] as const) {
     await expect(page.getByRole('region', { name, exact: true }).getByRole('listitem')).toHaveText([...lines]);
   }

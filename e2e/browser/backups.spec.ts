@@ -134,7 +134,7 @@ test('a stored backup brings back what was there, and everybody signs in again',
   await expect(planNames()).toHaveCount(1);
   // What works in the background goes on, too.
   await page.goto(`${running.url}/settings/backups`);
-  await expect(page.getByText('Restored from the backup from')).toBeVisible();
+  await expect(page.getByText('Restored from the backup taken on')).toBeVisible();
   await page.getByLabel('Include the master key').first().uncheck();
   const arriving = page.waitForEvent('download', { timeout: 60_000 });
   await page.getByRole('button', { name: 'Back up now' }).click();

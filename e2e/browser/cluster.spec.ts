@@ -119,7 +119,7 @@ test('each capability is as it was just asked, with what the plan survives below
     ['application-entry', /5 ports open/],
     ['scheduling', /1\d\.\d of 24 vCPU requested/],
     ['builds', '3 of 3 rbd-chaos'],
-    ['storage-io', '2 of 2 claims bound'],
+    ['storage-io', '2 of 2 PVCs bound'],
     ['registry', /198\.51\.100\.52:5000, \d/],
     ['database', '198.51.100.50:3306, 0.8 ms'],
     ['rainbond-console', '2 of 2 ready'],
@@ -127,7 +127,7 @@ test('each capability is as it was just asked, with what the plan survives below
     await expect(capability(id), id).toContainText(detail, { timeout: 40_000 });
     await expect(capability(id), id).toContainText('Up');
   }
-  await expect(capability('kubernetes-api')).toContainText('survives any 1 host');
+  await expect(capability('kubernetes-api')).toContainText('survives the loss of any 1 host');
   await expect(capability('database')).toContainText('as declared');
   await expect(page.locator('[data-component="rbd-mq"]')).toContainText('one replica');
   await expect(page.locator('[data-point="local-volume"]')).toContainText('rbd-monitor');
@@ -248,8 +248,10 @@ test('what changes in the cluster changes on the page, and is an event', async (
   fake.shut.add(7070);
   await expect(capability('rainbond-console')).toContainText('Down', { timeout: 12_000 });
   await expect(capability('application-entry')).toContainText('no response on 7070');
-  await expect(capability('application-entry')).toContainText('survives any 2 hosts only after full recovery');
-  await expect(capability('kubernetes-api')).toContainText(/survives any 1 host$/);
+  await expect(capability('application-entry')).toContainText(
+    'survives the loss of any 2 hosts only after full recovery',
+  );
+  await expect(capability('kubernetes-api')).toContainText(/survives the loss of any 1 host$/);
   await picture(page, 'cluster-degraded-en-light');
   await expect(page.getByRole('list', { name: 'Recent events' })).toContainText('Rainbond console: down');
   fake.shut.delete(7070);
@@ -370,7 +372,7 @@ test('certificates are renewed by themselves once that is on, and the page says 
   await install();
   await open('maintenance');
   const row = page.locator('[data-schedule="renew-certificates"]');
-  await expect(row).toContainText('Off. Renew them manually');
+  await expect(row).toContainText('Off. Renew the certificates manually');
   await row.getByRole('checkbox').click();
   await expect(row).toContainText(/Starting \d{4}-\d\d-\d\d \d\d:\d\d, at 03:00/, { timeout: 40_000 });
   await row.getByRole('combobox').click();

@@ -197,7 +197,7 @@ test('causes go with their signs, which is said, and old numbers are called old'
   await expect(cards()).toBeVisible();
   await show(rainbondView(), false);
   await expect(cards()).toHaveCount(0);
-  await expect(page.getByRole('status').filter({ hasText: 'The causes are resolved' })).toHaveCount(1);
+  await expect(page.getByRole('status').filter({ hasText: 'The problems are resolved' })).toHaveCount(1);
   await expect(panel()).toContainText('the API is unreachable, so this status is outdated');
 });
 

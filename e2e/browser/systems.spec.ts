@@ -40,7 +40,7 @@ test('a data folder is judged at its field, and a disk to format needs a confirm
   await expect(page.getByText('/etc/data can’t be the data folder').first()).toBeVisible();
   await field('Data folder').fill('/data');
   await page.getByRole('listitem', { name: 'node-1' }).locator('button[aria-expanded]').last().click();
-  await field('Empty disk to format for it').fill('/dev/vdb');
+  await field('Empty data disk to format').fill('/dev/vdb');
   await expect(page.getByText('/dev/vdb on node-1 will be formatted').first()).toBeVisible();
   await field('Data folder').scrollIntoViewIfNeeded();
   await picture(page, 'systems-data-folder');
@@ -54,7 +54,7 @@ test('cgroup v1 and named repositories are saved', async () => {
   await cgroup.check();
   await openStep(page, 'Artifacts');
   await repositories.pressSequentially('kylin-v10 mnt');
-  await expect(page.getByText('A package repository of kylin-v10 can’t be used').first()).toBeVisible();
+  await expect(page.getByText('A package repository for kylin-v10 can’t be used').first()).toBeVisible();
   await repositories.fill(lines);
   await saved(page);
   await reload(page);

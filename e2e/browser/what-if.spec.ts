@@ -189,7 +189,11 @@ test('the page for others reads in Chinese by its link, names no credential, and
   await sheet.getByRole('radio', { name: '中文' }).click();
   await expect(sheet.getByRole('heading', { name: 'node-2 连同磁盘丢失' })).toBeVisible();
   await expect(sheet.locator('article')).toHaveAttribute('lang', 'zh-CN');
-  for (const text of ['单台 NFS 服务器的数据在一块磁盘上，没有副本。', 'storage.nfs.single-data', '各项能力中断']) {
+  for (const text of [
+    '单台 NFS 服务器的数据只存放在一块磁盘上，没有副本。',
+    'storage.nfs.single-data',
+    '各项能力中断',
+  ]) {
     await expect(sheet.getByText(text).first()).toBeVisible();
   }
   await reload(sheet);

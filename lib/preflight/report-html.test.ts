@@ -55,7 +55,7 @@ describe.each([
     const html = page(language, [
       { check: 'swap.off', host: name, state: 'not-run', reason: 'deadline', values: { seconds: 7 }, at: 1 },
     ]);
-    expect(html).toMatch(/7 s/);
+    expect(html).toMatch(/7 (s|秒)/);
     expect(html).toMatch(language === 'en' ? /0 passed/ : /0 通过/);
   });
 });

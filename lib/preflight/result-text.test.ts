@@ -44,7 +44,7 @@ describe('a result of an older Slipway, which has not all that its texts quote',
 
   test('without evidence, and one that passed, are only to be checked again', () => {
     const text = textIn('zh');
-    const again = '该结果由旧版本的 Slipway 保存，缺少现在所需的数据，请重新检查。';
+    const again = '该结果由旧版本的 Slipway 保存，缺少部分检测数据。请重新检查。';
     expect(foundText(text, used, finding('disk.used', {}))).toBe(again);
     const passed = { check: 'disk.used', host: 'n', state: 'passed', values: {}, at: 0, tookMs: 1 } as const;
     expect(foundText(text, used, passed)).toBe(again);

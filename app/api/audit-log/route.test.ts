@@ -59,13 +59,13 @@ it('names a format or filter that it can’t read', async () => {
       error: 'unknown-format',
       found: 'xlsx',
       expected: ['csv', 'json'],
-      message: '格式 xlsx 不可用，可用格式：csv, json。',
+      message: '无法识别格式 xlsx，可用格式：csv, json。',
     },
   ]);
   const filter = await ask('owner', '?from=yesterday');
   expect([filter.status, await filter.json()]).toEqual([
     400,
-    { error: 'bad-filter', field: 'from', found: 'yesterday', message: '筛选条件 from 无法识别：yesterday。' },
+    { error: 'bad-filter', field: 'from', found: 'yesterday', message: '筛选条件 from 的值无效：yesterday。' },
   ]);
   expect((await ask('owner', '?action=runs&action=plans')).status).toBe(400);
 });

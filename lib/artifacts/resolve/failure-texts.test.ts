@@ -60,7 +60,9 @@ test('in one line, the cause that most files share stands for all of them, in th
   expect(withFailure(texts.en, values).failed).toBe(
     'kubeadm (dl.k8s.io): The server doesn’t have this file (404). 3 more are missing.',
   );
-  expect(withFailure(texts.zh, values).failed).toBe('kubeadm（dl.k8s.io）：没有此内容（404）。另有 3 项无法获取。');
+  expect(withFailure(texts.zh, values).failed).toBe(
+    'kubeadm（dl.k8s.io）：服务器上没有该文件（404）。另有 3 项无法获取。',
+  );
   const { packages } = some;
   expect(withFailure(texts.en, failureValues({ sources: [], packages })).failed).toMatch(/^debian-13 has no package/);
 });

@@ -18,10 +18,10 @@ test('a grade is explained by the rules that give it', () => {
   expect(explained(plan)).toEqual([
     'C',
     'Nothing is missing',
-    'Kubernetes survives any 1 of 3 hosts',
+    'Kubernetes survives losing any 1 of 3 hosts',
     'storage, console may stop if you lose node-2',
     'No copy of stored data outside node-2',
-    'Unknown for failure domains: 3 hosts are in no domain',
+    'Failure domains can’t be assessed: 3 hosts aren’t in a domain',
     'Survives 0 of 3 two-host failures',
   ]);
 });

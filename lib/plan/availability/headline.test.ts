@@ -15,25 +15,29 @@ const english = (plan: Parameters<typeof modelOf>[0]) => {
 
 test('a plan is summed up in a line, and a second that says why', () => {
   const nfs = { ...outside, storage: { kind: 'nfs-server' as const } };
-  expect(english(buildPlan(['all', 'all', 'all']))).toEqual(['Survives any 1 of 3 hosts', '']);
+  expect(english(buildPlan(['all', 'all', 'all']))).toEqual(['Survives losing any 1 of 3 hosts', '']);
   expect(english(buildPlan(['all', 'all nfs', 'all'], nfs))).toEqual([
-    'Survives one host failure on 2 of 3 hosts, but not on node-2',
+    'Survives losing any one of 2 hosts (out of 3), but not node-2',
     'storage, console stop if you lose node-2',
   ]);
   expect(english(buildPlan(['all', 'all']))).toEqual(['Can’t tolerate a host failure', '']);
   expect(english(buildPlan([]))).toEqual(['No hosts yet', '']);
   expect(english(buildPlan(['all', 'all', 'all'], outside))).toEqual([
-    'Survives any 1 of 3 hosts',
+    'Survives losing any 1 of 3 hosts',
     'depends on the NFS server, the registry, the MySQL server, as declared',
   ]);
   expect(english(buildPlan(['cp', 'cp', 'cp']))).toEqual(['Incomplete: no host provides scheduling', '']);
 });
 
 test('domains are in the line once they are known', () => {
-  expect(english(buildPlan(['all @a', 'all @b', 'all @c']))[0]).toBe('Survives any 1 of 3 hosts, any 1 of 3 domains');
-  expect(english(buildPlan(['all @a', 'all @a', 'all @b']))[0]).toBe('Survives any 1 of 3 hosts, not Rack a');
+  expect(english(buildPlan(['all @a', 'all @b', 'all @c']))[0]).toBe(
+    'Survives losing any 1 of 3 hosts, or any 1 of 3 domains',
+  );
+  expect(english(buildPlan(['all @a', 'all @a', 'all @b']))[0]).toBe(
+    'Survives losing any 1 of 3 hosts, but not Rack a',
+  );
 });
 
 test('five hosts survive any two', () => {
-  expect(english(buildPlan(['all', 'all', 'all', 'all', 'all']))[0]).toBe('Survives any 2 of 5 hosts');
+  expect(english(buildPlan(['all', 'all', 'all', 'all', 'all']))[0]).toBe('Survives losing any 2 of 5 hosts');
 });

@@ -73,7 +73,7 @@ describe('stop-vendor-reports', () => {
       title: 'an earlier plan',
       plan: six(),
       rule: 'plan.rainbond.reports',
-      says: 'Turn off reports in all components',
+      says: 'Turn off reporting in all components',
       gives: ({ rainbond }) => 'vendorReports' in rainbond && rainbond.vendorReports,
       expected: false,
     },

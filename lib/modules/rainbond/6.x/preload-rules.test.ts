@@ -59,7 +59,7 @@ describe('preload-images', () => {
       title: 'a plan without the field',
       plan: rainbond({ imageRepository: own }),
       rule: 'plan.rainbond.preload',
-      says: 'Preload it from the plan’s repository',
+      says: 'Preload the image from the plan’s repository',
       gives: (plan) => plan.rainbond,
       expected: expect.objectContaining({ preload: 'images' }),
     },
