@@ -19,7 +19,7 @@ export const drain = (node: string, version: string, { alone, forced }: Accepted
 left=$(pods_here) || exit 1
 [ -z "$left" ] || { echo "Pods still on the node: $left" >&2; exit 1; }
 echo ${quote(`${node} is drained: only node-bound pods, such as DaemonSet and static pods, remain`)}`,
-  deadlineSeconds: { act: seconds + 120 },
+  deadlineSeconds: { act: seconds + 180 },
   estimateSeconds: 30,
 });
 
@@ -29,12 +29,10 @@ export function uncordon(node: string, version: string) {
   return {
     action: 'upgrade-return',
     observe: `${look}
-read -r _ _ _ by <<< "$(about_node)"
-[ "$by" != upgrade ] || exit 1
-has_version > /dev/null || exit 1`,
+is_back > /dev/null || exit 1`,
     act: script('return', { node, version }),
     verify: `${look}
-${stillHolds('has_version')}
+${stillHolds('is_back')}
 echo ${quote(`${node} is Ready with kubelet ${version}`)}`,
     deadlineSeconds: { act: 360 },
     estimateSeconds: 5,

@@ -1,10 +1,12 @@
 #!/bin/bash
-# Empties a node before its kubelet changes. What was cordoned before stays cordoned afterwards.
+# Drains a node before its kubelet changes. A node that was already cordoned stays cordoned afterwards.
 . lib/operations/upgrade-kubernetes/node-version.sh
+. lib/runbook/wait-for.sh
 
-read -r _ _ cordoned _ <<< "$(about_node)"
-if [ "$cordoned" = no ]; then
-  kubectl annotate --overwrite node "$node" "$mark=upgrade" > /dev/null
-  kubectl cordon "$node"
-fi
+cordon_node() {
+  read_node || return 1
+  [ "$node_cordoned" = no ] || return 0
+  kubectl annotate --overwrite node "$node" "$mark=upgrade" > /dev/null && kubectl cordon "$node"
+}
+wait_for 60 "$node to be cordoned" cordon_node
 . lib/operations/remove-host/drain.sh

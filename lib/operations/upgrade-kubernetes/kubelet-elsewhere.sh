@@ -12,6 +12,12 @@ with_kubelet_elsewhere() (
     printf '[Service]\nEnvironment="KUBELET_KUBECONFIG_ARGS=--kubeconfig=%s"\n' $elsewhere.yaml > $elsewhere.conf
     systemctl daemon-reload
     systemctl restart kubelet
+    # A kubelet that sees a manifest change while it starts waits two minutes for the old pod's volumes.
+    for _ in {1..30}; do
+      if curl -sf --noproxy '*' --max-time 2 -o /dev/null http://127.0.0.1:10248/healthz; then break; fi
+      sleep 1
+    done
+    sleep 3
     echo "The kubelet temporarily uses the API server at ${planes%% *}"
   fi
   "$@"

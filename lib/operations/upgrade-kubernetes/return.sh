@@ -1,11 +1,11 @@
 #!/bin/bash
-# Opens a node for pods again once it is Ready in the new version.
+# Uncordons a node once it is Ready with the new version.
 . lib/operations/upgrade-kubernetes/node-version.sh
 . lib/runbook/wait-for.sh
 
-wait_for 300 "$node" has_version
-read -r _ _ _ by <<< "$(about_node)"
-if [ "$by" = upgrade ]; then
-  kubectl uncordon "$node"
-  kubectl annotate node "$node" "$mark-" > /dev/null
-fi
+uncordon_node() {
+  has_version || return 1
+  [ "$node_mark" = upgrade ] || return 0
+  kubectl uncordon "$node" && kubectl annotate node "$node" "$mark-" > /dev/null
+}
+wait_for 300 "$node" uncordon_node

@@ -3,6 +3,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { uncordon } from '@/lib/operations/drain';
 import { type ScriptParameters, scriptFile } from '@/lib/text/script-file';
 
 let folder: string;
@@ -148,12 +149,15 @@ kind: ClusterConfiguration
 });
 
 describe('a node', () => {
-  /** One node: what the template prints of it stands in a file. */
-  const kubectl = `case "$*" in
+  /** The file `node` has the template's output. The call whose number is in `outage` finds no API server. */
+  const kubectl = `echo >> calls
+[ "$(wc -l < calls)" != "$(cat outage 2> /dev/null)" ] || { echo 'connection refused' >&2; exit 1; }
+case "$*" in
   'get node'*) cat node ;;
   'get pods'*) ;;
   *) echo "$*" >> asked ;;
 esac`;
+  const outageAt = (call: number) => writeFileSync(path.join(folder, 'outage'), `${call}`);
   const about = (node: string, name: 'drain' | 'return', more: ScriptParameters = {}) => {
     program('kubectl', kubectl);
     writeFileSync(path.join(folder, 'node'), node);
@@ -166,6 +170,34 @@ esac`;
     expect(asked()).toEqual(['annotate --overwrite node node-4 slipway.io/cordoned-for=upgrade', 'cordon node-4']);
     expect(about('v1.37.3 True yes upgrade', 'return').status).toBe(0);
     expect(asked().slice(2)).toEqual(['uncordon node-4', 'annotate node node-4 slipway.io/cordoned-for-']);
+  });
+
+  test.each([1, 2, 3])('is marked and cordoned although API call %i fails', (call) => {
+    outageAt(call);
+    expect(drain('v1.36.3 True no ').status).toBe(0);
+    expect(asked().slice(-2)).toEqual([
+      'annotate --overwrite node node-4 slipway.io/cordoned-for=upgrade',
+      'cordon node-4',
+    ]);
+  });
+
+  test.each([1, 2, 3])('is uncordoned although API call %i fails', (call) => {
+    outageAt(call);
+    expect(about('v1.37.3 True yes upgrade', 'return').status).toBe(0);
+    expect(asked().slice(-2)).toEqual(['uncordon node-4', 'annotate node node-4 slipway.io/cordoned-for-']);
+  });
+
+  test.each([
+    ['observe', 0],
+    ['observe', 1],
+    ['verify', 0],
+    ['verify', 1],
+  ] as const)('that is still cordoned fails %s (outage at call %i)', (part, call) => {
+    program('kubectl', kubectl);
+    writeFileSync(path.join(folder, 'node'), 'v1.37.3 True yes upgrade');
+    outageAt(call);
+    const quickClock = 'sleep() { SECONDS=$((SECONDS + 30)); }';
+    expect(run(`${quickClock}\n${uncordon('node-4', 'v1.37.3')[part]}`).status).toBe(1);
   });
 
   test('that was cordoned by hand stays so', () => {
@@ -181,14 +213,16 @@ describe('the kubelet', () => {
 
   test('reports to another control plane while kubeadm works, and to its own again also when that fails', () => {
     program('systemctl', 'echo "$*" >> asked');
-    program('kubeadm', 'cat kubelet.service.d/*.yaml; exit 3');
+    program('kubeadm', 'echo kubeadm >> asked; cat kubelet.service.d/*.yaml; exit 3');
+    program('curl', 'echo healthz >> asked; [ "$(grep -c healthz asked)" = 2 ]');
     writeFileSync(path.join(folder, 'kubelet.conf'), '    server: https://10.0.0.1:6443\n');
     const end = run(
       `${here(script('kubelet-elsewhere', { planes: '10.0.0.2 10.0.0.3' }))}\nwith_kubelet_elsewhere kubeadm`,
     );
     expect(end).toMatchObject({ status: 3, stdout: expect.stringContaining('    server: https://10.0.0.2:6443\n') });
     expect(dropIns()).toBe('');
-    expect(asked()).toEqual(['daemon-reload', 'restart kubelet', 'daemon-reload', 'restart kubelet']);
+    const restart = ['daemon-reload', 'restart kubelet'];
+    expect(asked()).toEqual([...restart, 'healthz', 'healthz', 'kubeadm', ...restart]);
   });
 
   const start = (file: string) => {
