@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Plan } from '@/lib/plan/schema';
 import { buildPlan, outside, type Sections } from '@/lib/plan/testing/build-plan';
+import { statusWithoutApi } from '@/lib/runbook/testing/without-api';
 import { compileMove } from './compile-move';
 import { migrateConsole } from './operation';
 
@@ -39,6 +40,12 @@ test('a cluster that was there before is asked on the host that was chosen, by t
     { id: 'kubeconfig', scope: 'credential', credential: 'old-cluster', part: 'kubeconfig' },
   ]);
   expect(runbook?.steps.map(({ id }) => id)).toEqual(['console-start-old/node-2', 'console-remove-new/node-3']);
+});
+
+test('an unavailable API doesn’t count as a removed console', () => {
+  const removal = prepare(planOf(made), { to: 'back' }).runbook?.steps.at(-1);
+  expect(removal?.action).toBe('console-remove-new');
+  expect([statusWithoutApi(removal?.observe), statusWithoutApi(removal?.verify)]).toEqual([2, 1]);
 });
 
 test('what was chosen is what runs', () => {

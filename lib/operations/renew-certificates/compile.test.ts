@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { goldenInput } from '@/lib/runbook/testing';
+import { statusWithoutApi } from '@/lib/runbook/testing/without-api';
 import { compileRenewal } from './compile';
 
 test('control planes are renewed one after the other, each with the others to ask, and workers are left alone', () => {
@@ -45,6 +46,7 @@ test('Rainbond 5.17 on Kubernetes’ etcd gets its copy of the new certificate l
   const last = steps.at(-1);
   expect(last).toMatchObject({ action: 'renew-rainbond-etcd', needs: [steps.at(-2)?.id] });
   expect(last?.act).toContain('rbd-etcd-secret');
+  expect(statusWithoutApi(last?.act)).toBe(1);
   const { steps: without } = compileRenewal({ ...plan, etcd, rainbond: { kind: 'none' } });
   expect(without.map(({ action }) => action)).not.toContain('renew-rainbond-etcd');
 });

@@ -16,8 +16,10 @@ ready() {
   not=$(kubectl -n "$namespace" get pods -o 'go-template={{range .items}}{{$name := .metadata.name}}{{range .status.conditions}}{{if and (eq .type "Ready") (ne .status "True") (ne .reason "PodCompleted")}}{{$name}} {{end}}{{end}}{{end}}') || return 1
   [ -z "$not" ] || { echo "not ready: $not"; return 1; }
 }
-# One at a time, so that those with several replicas answer all the while.
-for pod in $(users); do
+# Assigned first: in the head of a loop, a failed query would read as "no pods" and leave them with the old certificate.
+pods=$(users)
+# One at a time, so that components with several replicas stay available.
+for pod in $pods; do
   kubectl -n "$namespace" delete pod "$pod" --ignore-not-found
   wait_for 180 'the Rainbond pods' ready
 done

@@ -101,7 +101,7 @@ ${waitFor}
 wait_for 900 'the applications' all_running
 awaited
 kubectl label deployments,statefulsets,daemonsets --all-namespaces -l ${awaitedLabel} ${awaitedLabel}-`,
-    verify: `${applications}\n[ -z "$(awaited -o name)" ]`,
+    verify: `${applications}\nleft=$(awaited -o name) || exit 1\n[ -z "$left" ]`,
     deadlineSeconds: { act: 960 },
     estimateSeconds: 30,
   });

@@ -171,7 +171,8 @@ ${newConsole}
 [ -n "$(ready_pod)" ] || exit 1`,
       act: `${newConsole}
 ${waitFor}
-if [ -z "$(kubectl -n ${namespace} get rainbondclusters.rainbond.io rainbondcluster -o 'jsonpath={.spec.uiDatabase.host}')" ]; then
+database=$(kubectl -n ${namespace} get rainbondclusters.rainbond.io rainbondcluster -o 'jsonpath={.spec.uiDatabase.host}')
+if [ -z "$database" ]; then
   kubectl -n ${namespace} patch rainbondclusters.rainbond.io rainbondcluster --type merge --patch-file ${patchPath} >/dev/null
 fi
 kubectl apply -f ${manifestPath}
@@ -274,9 +275,11 @@ wait_for 300 'the old console' answers`,
       action: 'console-remove-new',
       phase: 'return',
       needs: [stepId('console-start-old', { name: old.host })],
-      observe: `[ -z "$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name)" ] || exit 1`,
+      observe: `left=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name) || exit 2
+[ -z "$left" ] || exit 1`,
       act: `kubectl -n ${namespace} delete rbdcomponents.rainbond.io -l ${made}=true --timeout=120s`,
-      verify: `[ -z "$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name)" ] || { echo 'The console created by the migration still exists' >&2; exit 1; }`,
+      verify: `left=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name) || exit 1
+[ -z "$left" ] || { echo 'The console created by the migration still exists' >&2; exit 1; }`,
       estimateSeconds: 10,
     }),
   ];
