@@ -230,6 +230,10 @@ func (o *operator) pod(c object, name string, p part) object {
 		spec["hostNetwork"], spec["dnsPolicy"] = true, "ClusterFirstWithHostNet"
 		spec["tolerations"] = []any{object{"operator": "Exists"}}
 		spec["affinity"] = o.affinity(items(o.cluster, "spec", "nodesForGateway"))
+		// The real operator of 6.x prefers the component's affinity, so a shorter list of gateways replaces no pod.
+		if own := dig(c, "spec", "affinity", "nodeAffinity"); own != nil && o.series == "6" {
+			spec["affinity"] = object{"nodeAffinity": own}
+		}
 		if o.series == "6" { // two containers in a pod: the controller, which has the probes, and what carries the traffic
 			controller := object{"name": "ingress-apisix", "image": images[0], "imagePullPolicy": policy, "env": envs,
 				"command": []any{"/standin", "component", "ingress-apisix"}, "resources": o.resources()}
