@@ -13,7 +13,7 @@ async function linesOf(plan: Plan, states: NodeStates = {}, language: 'en' | 'zh
   const html = await htmlOf(
     <TextAlternative
       topology={withStates(topologyOf(plan), states)}
-      notes={{ 'node-1': { state: 'degraded', text: 'If lost: entry fails over' } }}
+      notes={{ 'node-1': { state: 'degraded', text: 'If lost: failover' } }}
       facts={{ 'node-1': sampleFacts('10.0.0.11') }}
     />,
     language,
@@ -42,7 +42,7 @@ it('tells of domains, hosts, services and lines all that the picture shows', asy
     'Row 1 (rack): 0 hosts',
     'Clients',
     'VIP 10.0.0.100: Keepalived, router ID 92 · on node-1',
-    'node-1, 10.0.0.11, in Rack A. Roles: control plane, etcd, worker, gateway, build. Degraded: If lost: entry fails over 4 vCPU · 8 GiB · 107 GB SSD',
+    'node-1, 10.0.0.11, in Rack A. Roles: control plane, etcd, worker, gateway, build. Degraded: If lost: failover 4 vCPU · 8 GiB · 107 GB SSD',
     'node-2, 10.0.0.12. Roles: control plane, etcd, worker, gateway, build, NFS server. The only host with: NFS server. not checked yet',
     'node-3, 10.0.0.13. Roles: control plane, etcd, worker, gateway, build. Slipway runs here. not checked yet',
     'NFS server, 10.0.0.12:/srv/rainbond: on a cluster host · StorageClass nfs-client; 1 server',

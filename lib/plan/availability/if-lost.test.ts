@@ -21,7 +21,7 @@ test("the editor's three cards", () => {
 });
 
 test('slower adverts move slower', () => {
-  expect(cards(samplePlan())[0]).toBe('If lost: entry fails over in 0.9–1.2 s');
+  expect(cards(samplePlan())[0]).toBe('If lost: failover in 0.9–1.2 s');
 });
 
 test('each of two control planes takes the API down', () => {
