@@ -76,7 +76,7 @@ case $1 in
   patch) cp "\${@: -1}" "$state/patch.json" ;;
   delete) rm -f "$state/component.yaml" ;;
   get) case "$*" in
-    *uiDatabase*) [ -f "$state/patch.json" ] && echo 10.0.0.51 ;;
+    *uiDatabase*) [ ! -f "$state/patch.json" ] || echo 10.0.0.51 ;;
     *"-l slipway.io/migrated-console"*) [ ! -f "$state/component.yaml" ] || echo rbdcomponent/rbd-app-ui ;;
     *rainbondclusters*) [ -f "$state/rainbond" ] && echo rainbondcluster/rainbondcluster ;;
     *rbdcomponents*) cat "$state/mark" 2>/dev/null || { [ ! -f "$state/component.yaml" ] || echo true; } ;;
