@@ -9,9 +9,10 @@ import { requireUser } from '@/lib/auth/current-user';
 import { allowed } from '@/lib/auth/permissions';
 import { backupState } from '@/lib/backups/worker';
 import { baselineOf } from '@/lib/cluster/baseline';
-import { installedOf, kubeconfigEndOf } from '@/lib/cluster/installed';
+import { installedOf } from '@/lib/cluster/installed';
 import { plansWithPausedSchedules } from '@/lib/operations/schedules/schedules';
 import { findingsOf } from '@/lib/plan/findings';
+import { runCertificateEnd } from '@/lib/runs/runs';
 import { listCredentials } from '@/lib/store/credentials';
 import { factsOf } from '@/lib/store/facts';
 import { listPlans } from '@/lib/store/plans';
@@ -46,12 +47,11 @@ export default async function Plans() {
         const { id, revision, document, updatedAt, updatedBy, lastRun } = plan;
         const facts = await factsOf(document.hosts);
         // A revision that a newer Slipway wrote must not take the whole list down.
-        const installed = await installedOf(id)
-          .then((cluster) => cluster && baselineOf(cluster))
-          .catch(() => null);
+        const cluster = await installedOf(id).catch(() => null);
+        const installed = cluster && (await baselineOf(cluster).catch(() => null));
         // Without the bundle: reading it can take long, and the plan's own page says what is wrong with it.
         const findings = findingsOf({ plan: document, facts, bundle: null, credentials, now, installed });
-        const endsAt = plan.installed ? await kubeconfigEndOf(id) : null;
+        const endsAt = cluster && (await runCertificateEnd(cluster.runId).catch(() => null));
         const count = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
         return {
           id,

@@ -4,7 +4,7 @@ import { type Versions, withVersions } from '@/lib/plan/releases/with-versions';
 import type { Plan } from '@/lib/plan/schema';
 import { type Primaries, withPrimaries } from '@/lib/plan/with-primary';
 import { kubeconfigKey } from '@/lib/runs/kubeconfig-key';
-import { runCertificateEnd, runKubeconfig } from '@/lib/runs/runs';
+import { runKubeconfig } from '@/lib/runs/runs';
 import type { RunState } from '@/lib/runs/view';
 import { clusterProvedBy } from '@/lib/store/cluster-proof';
 import { pool } from '@/lib/store/pool';
@@ -107,12 +107,6 @@ export async function installedOf(planId: string): Promise<Installed | null> {
   const left = rest.removed.reduce(withoutHost, migratePlan(document));
   const plan = withPrimaries(withVersions(left, rest.upgradedTo), primaries);
   return { planId, runId, ...rest, plan: rest.uninstalledBy === null ? plan : { ...plan, rainbond: { kind: 'none' } } };
-}
-
-/** When the certificate of the stored kubeconfig ends, milliseconds since the epoch; null without one, and where it can't be told. */
-export async function kubeconfigEndOf(planId: string): Promise<number | null> {
-  const installed = await installedOf(planId).catch(() => null);
-  return installed && runCertificateEnd(installed.runId).catch(() => null);
 }
 
 /** The same with the kubeconfig that leads to the cluster, which is a secret. */
