@@ -153,7 +153,7 @@ test('what the console does by itself stands on the page with its date, and so d
       language,
     ).then((html) => html.replace(/<style[^>]*>.*?<\/style>/g, '').replace(/<[^>]+>/g, ''));
   expect(await of({})).toContain('Off. Renew the certificates manually');
-  expect(await of({ schedule: night })).toContain('At the next 03:00 UTC');
+  expect(await of({ schedule: night })).toContain('Within 24 hours, at 03:00 UTC');
   const last = { number: 7, state: 'failed' as const, at: now - day };
   expect(await of({ last })).not.toContain('The certificates were not renewed');
   expect(await of({ schedule: night, last })).toContain('The certificates were not renewed');
