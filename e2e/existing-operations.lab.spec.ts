@@ -69,6 +69,8 @@ test.beforeAll(async ({ browser }) => {
   await lab.run('bundle', 'standin');
   facts = await lab.fresh(4);
   await promisify(execFile)('bench/by-hand/cluster-up', [facts.hosts[0]?.address ?? '']);
+  // Before the restart below: a kubelet that loses the API right after it starts never replaces a static pod.
+  if (foreignEtcd) await makeEtcdAService(facts.hosts[0]?.address ?? '');
   // Where upstream's packages have them.
   await lab.ssh(
     'node1',
@@ -76,7 +78,6 @@ test.beforeAll(async ({ browser }) => {
      sed -i 's|/usr/local/bin/|/usr/bin/|' /etc/systemd/system/kubelet.service{,.d/*}
      systemctl daemon-reload; systemctl restart kubelet`,
   );
-  if (foreignEtcd) await makeEtcdAService(facts.hosts[0]?.address ?? '');
   running = await startConsole();
   page = await browser.newPage();
   await createOwner(page, running.ownerLink);
