@@ -23,6 +23,8 @@ export function countsOf(states: Iterable<SquareState>): Counts {
 export const settled = (counts: Counts): number => totalOf(counts) - counts.running - counts.waiting;
 export const totalOf = (counts: Counts): number => Object.values(counts).reduce((sum, count) => sum + count, 0);
 export const withoutFault = (counts: Counts): number => counts.passed + counts.info;
+/** For other pages, so that their number agrees with the preflight page. */
+export const passedCount = (results: Result[]): number => withoutFault(countsOf(results.map(squareOf)));
 
 type Square = { check: string; state: SquareState };
 export type Cell = { group: CheckGroup; squares: Square[]; counts: Counts };

@@ -39,3 +39,13 @@ test('a finding is fixable only where its fix has something to do', () => {
   const results = [found('swap.off'), found('cpu.min'), found('service.conflict.runtime', { containers: 2 })];
   expect(summaryOf({ results }).fixable).toEqual([{ check: 'swap.off', host: 'node-1' }]);
 });
+
+test('a note counts as passed, as on the preflight page', () => {
+  const about = { host: 'node-1', values: {}, at: now, tookMs: 1 };
+  const results: Result[] = [
+    { ...about, check: 'cpu.min', state: 'passed' },
+    { ...about, check: 'disk.fsync', state: 'finding', severity: 'info' },
+    { ...about, check: 'swap.off', state: 'finding', severity: 'warn' },
+  ];
+  expect(summaryOf({ results })).toMatchObject({ passed: 2, checks: 3 });
+});

@@ -1,4 +1,5 @@
 import type { PreflightSummary } from '@/components/install/page-data';
+import { passedCount } from '@/components/preflight/matrix';
 import type { Review } from '@/lib/operations/install/load-review';
 import { openFindings } from '@/lib/plan/accepting';
 import { isCurrent } from '@/lib/preflight/findings';
@@ -24,7 +25,7 @@ export function preflightSummary({ stored, facts, findings, report }: Known, fix
     state: stateOf(),
     checks: results.length,
     answered: results.length - count('waiting', 'running'),
-    passed: count('passed'),
+    passed: passedCount(results),
     fixable: results.flatMap((result) =>
       result.state === 'finding' && fixOf(context, result) ? [{ check: result.check, host: result.host }] : [],
     ),

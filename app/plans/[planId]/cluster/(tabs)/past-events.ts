@@ -1,4 +1,5 @@
 import type { PastEvent } from '@/components/cluster/event-list';
+import { passedCount } from '@/components/preflight/matrix';
 import type { Report } from '@/lib/preflight/result';
 import type { RunSummary } from '@/lib/runs/run-view';
 
@@ -8,10 +9,7 @@ export function pastEvents(runs: RunSummary[], report: Report | null): PastEvent
     finishedAt === null ? [] : [{ kind: 'run', at: finishedAt, number, runKind: kind, state }],
   );
   if (report?.state !== 'finished' || report.finishedAt === null) return over;
-  const count = (wanted: (result: Report['results'][number]) => boolean) => report.results.filter(wanted).length;
-  const found = count((result) => result.state === 'finding' && result.severity !== 'info');
-  return [
-    ...over,
-    { kind: 'preflight', at: report.finishedAt, passed: count(({ state }) => state === 'passed'), found },
-  ];
+  const { results } = report;
+  const found = results.filter((result) => result.state === 'finding' && result.severity !== 'info').length;
+  return [...over, { kind: 'preflight', at: report.finishedAt, passed: passedCount(results), found }];
 }
