@@ -1,10 +1,10 @@
 'use client';
-import { usePathname } from 'next/navigation';
+import { usePathname, useRouter } from 'next/navigation';
 import { useTranslations } from 'next-intl';
-import { Fragment } from 'react';
+import { Fragment, useEffect } from 'react';
 import { Glyph, type StateName } from '@/components/ui/glyph';
 import { Nav, NavDash, NavLink, NavOff } from './bar-styles';
-import { type PlanEntry, type Stage, stageOfPath } from './shell-data';
+import { type PlanEntry, runOfPath, type Stage, stageOfPath } from './shell-data';
 
 const runGlyphs: Record<string, StateName> = {
   queued: 'waiting',
@@ -14,10 +14,18 @@ const runGlyphs: Record<string, StateName> = {
   cancelled: 'not-run',
 };
 
-/** The way of one plan: Plan, Preflight, Review, Run, Cluster. A stage that can't be opened yet is a word, not a link. */
+/** The stages of a plan: Plan, Preflight, Review, Run, Cluster. One that can't be opened yet is text, not a link. */
 export function LifeNav({ plan }: { plan: PlanEntry }) {
   const t = useTranslations('shell');
-  const current = stageOfPath(usePathname());
+  const path = usePathname();
+  const current = stageOfPath(path);
+  const router = useRouter();
+  const shownRun = runOfPath(path);
+  const knownRun = plan.lastRun?.number ?? 0;
+  // Navigation keeps the layout's data, which lacks any run that has started since.
+  useEffect(() => {
+    if (shownRun > knownRun) router.refresh();
+  }, [shownRun, knownRun, router]);
   const stages: { stage: Stage; href: string | null; glyph?: StateName }[] = [
     { stage: 'plan', href: `/plans/${plan.id}` },
     { stage: 'preflight', href: `/plans/${plan.id}/preflight` },

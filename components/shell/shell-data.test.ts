@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type PlanEntry, pagesFor, planOfPath, stageOfPath } from './shell-data';
+import { type PlanEntry, pagesFor, planOfPath, runOfPath, stageOfPath } from './shell-data';
 
 const plans: PlanEntry[] = [
   { id: 'p1', name: 'one', lastRun: { id: 'r1', number: 1, state: 'running' }, installed: false },
@@ -20,6 +20,11 @@ it('tells the stage from the address', () => {
   expect(
     ['/plans/p1', '/plans/p1/review', '/plans/p1/runs', '/plans/p1/runs/7', '/plans/p1/cluster'].map(stageOfPath),
   ).toEqual(['plan', 'review', 'run', 'run', 'cluster']);
+});
+
+it('reads the number of a run from its address only', () => {
+  const paths = ['/plans/p1/runs/12', '/plans/p1/runs', '/plans/p1/runs/1e5a-id', '/runs/3', '/plans/7/cluster'];
+  expect(paths.map(runOfPath)).toEqual([12, 0, 0, 0, 0]);
 });
 
 it('shows a viewer no link to settings', () => {

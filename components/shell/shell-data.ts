@@ -31,6 +31,9 @@ export function planOfPath(path: string, plans: PlanEntry[]): PlanEntry | undefi
   return first === 'plans' ? plans.find((plan) => plan.id === second) : undefined;
 }
 
+/** The number of the run that an address shows; 0 on other pages. */
+export const runOfPath = (path: string): number => Number(/^\/plans\/[^/]+\/runs\/(\d+)(?:\/|$)/.exec(path)?.[1] ?? 0);
+
 export type Stage = 'plan' | 'preflight' | 'review' | 'run' | 'cluster';
 
 export function stageOfPath(path: string): Stage {

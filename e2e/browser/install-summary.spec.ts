@@ -243,4 +243,6 @@ test('a risk blocks Install until it is accepted, and the run records the reason
   await install().click();
   await page.waitForURL(/\/runs\/\d+/);
   await expect(page.getByRole('status').filter({ hasText: 'accepted risk' })).toContainText('A trial');
+  const stages = page.getByRole('navigation', { name: 'Stages of this plan' });
+  await expect(stages.getByRole('link', { name: 'Run' })).toHaveAttribute('aria-current', 'page');
 });
