@@ -59,12 +59,13 @@ export const LogPanel = memo(function LogPanel({ view, store, address, onAddress
   const link = useCallback((seq: number) => onAddress({ line: seq }), [onAddress]);
   const setFilter = useCallback((next: LogFilter) => onAddress({ filter: next }), [onAddress]);
 
-  const failedAttempts = useMemo(() => {
-    const failed = view.steps.flatMap((step) =>
-      step.attempts.filter((attempt) => attempt.state === 'failed').map((attempt) => `${step.id} ${attempt.number}`),
-    );
-    return new Set(failed);
-  }, [view.steps]);
+  const attemptStates = useMemo(
+    () =>
+      new Map(
+        view.steps.flatMap(({ id, attempts }) => attempts.map(({ number, state }) => [`${id} ${number}`, state])),
+      ),
+    [view.steps],
+  );
   const hosts = useMemo(
     () =>
       view.hosts.map(({ name }) => ({
@@ -119,7 +120,7 @@ export const LogPanel = memo(function LogPanel({ view, store, address, onAddress
         linked={line}
         goal={goal}
         onReached={follow.mark}
-        failedAttempts={failedAttempts}
+        attemptStates={attemptStates}
         onLink={link}
         empty={
           narrowed && store.lastSeq > 0 ? (

@@ -4,6 +4,7 @@ import { clockTime } from '@/components/run/clock-time';
 import { markedParts } from '@/components/run/marked-parts';
 import type { LogStore } from '@/lib/realtime/log-store';
 import { fetchPhase } from '@/lib/runbook/console-steps';
+import type { AttemptState } from '@/lib/runs/view';
 
 /** Pixels; every row has this height, so that the place of line 150,000 is a multiplication. */
 export const rowHeight = 20;
@@ -21,8 +22,8 @@ type LogRowProps = {
   current: boolean;
   /** The line that the address names. */
   linked: boolean;
-  /** Says an error, of an attempt that failed. */
-  failing: boolean;
+  /** Of the attempt that wrote the line; undefined for a line that belongs to none. */
+  attemptState: AttemptState | undefined;
   /** Word of the lines that belong to no host. */
   clusterWord: string;
   consoleWord: string;
@@ -30,18 +31,21 @@ type LogRowProps = {
   onLink: (seq: number) => void;
 };
 
-/** One line. It never changes once drawn, so a batch of new lines draws none of the old ones again. */
+/** One line. Its text never changes, so a batch of new lines doesn't render the old ones again. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
-  const { store, seq, top, needle, current, linked, failing, clusterWord, consoleWord, linkWord, onLink } = props;
+  const { store, seq, top, needle, current, linked, attemptState, clusterWord, consoleWord, linkWord, onLink } = props;
   const at = store.at(seq);
   const step = store.step(seq);
   const text = store.text(seq);
+  const tone = store.tone(seq);
+  // The tone is guessed from words, and checks report success with them too: "cannot reach", "no failover failed".
+  const harmless = tone === 'error' && (attemptState === 'succeeded' || attemptState === 'satisfied');
   return (
     <div
       className="line"
       style={{ top }}
-      data-tone={store.tone(seq)}
-      data-failing={failing || undefined}
+      data-tone={harmless ? 'plain' : tone}
+      data-failing={(tone === 'error' && attemptState === 'failed') || undefined}
       data-linked={linked || undefined}
       data-seq={seq}
     >

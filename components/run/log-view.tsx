@@ -8,6 +8,7 @@ import { useRunWords } from '@/components/run/run-words';
 import type { LogSelection } from '@/lib/realtime/log-selection';
 import type { LogStore } from '@/lib/realtime/log-store';
 import { onConsole } from '@/lib/runbook/console-steps';
+import type { AttemptState } from '@/lib/runs/view';
 
 const Scroller = styled('div')({
   position: 'relative',
@@ -76,8 +77,8 @@ type LogViewProps = {
   /** Bring this line to the middle; a new object each time it is wanted. */
   goal: { seq: number } | null;
   onReached: () => void;
-  /** `<step id> <attempt>` of the attempts that failed. */
-  failedAttempts: ReadonlySet<string>;
+  /** By `<step id> <attempt>`. */
+  attemptStates: ReadonlyMap<string, AttemptState>;
   onLink: (seq: number) => void;
   empty: React.ReactNode;
 };
@@ -88,7 +89,7 @@ type LogViewProps = {
  */
 export function LogView(props: LogViewProps) {
   const { store, selection, scroller, needle, currentMatch, linked, goal, onReached } = props;
-  const { failedAttempts, onLink, empty } = props;
+  const { attemptStates, onLink, empty } = props;
   const t = useTranslations('run.log');
   const words = useRunWords();
   useSyncExternalStore(selection.subscribe, selection.snapshot, selection.snapshot);
@@ -136,7 +137,7 @@ export function LogView(props: LogViewProps) {
               needle={needle}
               current={seq === currentMatch}
               linked={seq === linked}
-              failing={store.tone(seq) === 'error' && failedAttempts.has(`${store.step(seq)} ${store.attempt(seq)}`)}
+              attemptState={attemptStates.get(`${store.step(seq)} ${store.attempt(seq)}`)}
               clusterWord={t('cluster')}
               consoleWord={words.host(onConsole)}
               linkWord={t('linkTo', { seq: String(seq) })}
