@@ -19,7 +19,7 @@ type Props = ProblemListProps & {
   facts: FactsByHost;
   survivals: Survival[];
   past: PastEvent[];
-  /** Time of the last good backup, null without one; absent where Slipway can back up nothing. */
+  /** Time of the last good backup, null without one; absent where the line would add nothing. */
   backedUpAt?: number | null;
 };
 

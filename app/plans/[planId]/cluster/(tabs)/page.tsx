@@ -34,12 +34,14 @@ export default async function Page({ params }: TabProps) {
     upkeepOf(installed),
     backUpPlatform.offered(installed) ? backupOverview(planId) : null,
   ]);
+  // These notices already say that there is no backup.
+  const noticed = overview?.warning?.kind === 'no-target' || overview?.warning?.kind === 'old';
   return (
     <OverviewTab
       {...{ planId, installed, facts, survivals, rights, schedules, replacing, upkeep }}
       // An edit that was undone leaves a newer revision and no difference.
       revision={changesOf(plan, stored.document).length === 0 ? installed.revision : stored.revision}
-      backedUpAt={backup?.at ?? (snapshots.length > 0 ? null : undefined)}
+      backedUpAt={backup?.at ?? (snapshots.length > 0 && !noticed ? null : undefined)}
       past={pastEvents(runs, report)}
       notices={<BackupNotices {...{ planId, snapshots, overview }} mayStart={rights.start} elsewhere />}
     />
