@@ -27,7 +27,7 @@ mirror() {
 
 # prints the path
 make_base() {
-  local base new list
+  local base new list debs
   base=$(base_path)
   mkdir -p "$cache"
   exec 8> "$cache/base.lock"
@@ -36,9 +36,11 @@ make_base() {
     echo "making the hosts' base file system (once, about 90 s)" >&2
     new=$base.new
     rm -rf "$new"
-    mkdir -p "$cache/debs"
+    # One folder per release: the lab's upstream serves all of `debs` as Debian 12's repository.
+    debs=$cache/debs${debian#12}
+    mkdir -p "$debs"
     list=$(echo $base_packages ${LAB_EXTRA_PACKAGES:-} | tr ' ' ,)
-    debootstrap --variant=minbase --cache-dir="$cache/debs" --include="$list" "$suite" "$new" "$(mirror)" < /dev/null > "$cache/base.log" 2>&1 8>&- ||
+    debootstrap --variant=minbase --cache-dir="$debs" --include="$list" "$suite" "$new" "$(mirror)" < /dev/null > "$cache/base.log" 2>&1 8>&- ||
       { tail -5 "$cache/base.log" >&2; die "debootstrap failed, see $cache/base.log"; }
     ordinary_server "$new" >> "$cache/base.log" 2>&1 || die "see $cache/base.log"
     mv "$new" "$base"
