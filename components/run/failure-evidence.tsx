@@ -41,6 +41,9 @@ const Output = styled('div')({
   },
 });
 
+/** A script that has printed its own error ends with one of these, which explain nothing. */
+const onlyEnds = /^((exit|return)( \S+)?|false)$/;
+
 type FailureEvidenceProps = {
   step: StepView;
   attempt: AttemptView;
@@ -115,7 +118,7 @@ export function FailureEvidence({ step, attempt, store, onShowLine }: FailureEvi
         )}
       </Facts>
       <Output>
-        {error.command !== '' && (
+        {error.command !== '' && !onlyEnds.test(error.command) && (
           <>
             <h3>
               {t(error.part === 'upload' ? 'failure.file' : 'failure.command')}
