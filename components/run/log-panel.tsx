@@ -129,7 +129,7 @@ export const LogPanel = memo(function LogPanel({ view, store, address, onAddress
               <Button onClick={() => onAddress({ filter: everything })}>{t('clear')}</Button>
             </>
           ) : (
-            t('empty')
+            t(view.lastSeq > 0 ? 'loading' : 'empty')
           )
         }
       />

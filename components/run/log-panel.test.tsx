@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { htmlOf } from '@/components/ui/testing';
+import { everything } from '@/lib/realtime/log-selection';
+import { LogStore } from '@/lib/realtime/log-store';
+import { LogPanel } from './log-panel';
+import { runView } from './testing/run-fixture';
+
+const beforeLinesArrive = (lastSeq: number) =>
+  htmlOf(
+    <LogPanel
+      view={runView([], { lastSeq })}
+      store={new LogStore()}
+      address={{ filter: everything, line: 0, shown: 0 }}
+      onAddress={() => {}}
+    />,
+  );
+
+test('a run without output has no log lines yet', async () => {
+  expect(await beforeLinesArrive(0)).toContain('No log lines yet.');
+});
+
+test('a log that has not arrived is loading, not empty', async () => {
+  const html = await beforeLinesArrive(1101);
+  expect(html).toContain('Loading the log…');
+  expect(html).not.toContain('No log lines yet.');
+});
