@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { deployMs, outageMs, type Sample, startPolling } from './outage';
 
 const sample = (sent: number, good: boolean, ended = sent + 10): Sample => ({ sent, ended, good });
@@ -42,6 +42,23 @@ test('polling tells another application’s answer, and no answer, from the righ
   expect(samples.filter(({ good }) => good).length).toBeGreaterThan(0);
   expect(samples.filter(({ sent, good }) => good && sent > wrong)).toEqual([]);
   expect(outageMs(samples, wrong)).toBeNull();
+});
+
+test('a target with its own interval is asked less often than the others', async () => {
+  const server = createServer((_, response) => response.end());
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const target = { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, good: () => true };
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const polling = startPolling([
+    { ...target, name: 'console', everyMs: 1000 },
+    { ...target, name: 'application' },
+  ]);
+  vi.advanceTimersByTime(2000);
+  const samples = await polling.stop();
+  vi.useRealTimers();
+  server.close();
+  expect(samples.console).toHaveLength(2);
+  expect(samples.application).toHaveLength(20);
 });
 
 test('deploying is back when one attempt ends well, after refusals and beside one that hangs', async () => {

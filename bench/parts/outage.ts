@@ -2,7 +2,7 @@ import { request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Something that answers through the entry. `good` says whether a body is its own: a gateway may answer 200 for another application. */
-export type Polled = { name: string; url: string; host?: string; good: (body: string) => boolean };
+export type Polled = { name: string; url: string; host?: string; good: (body: string) => boolean; everyMs?: number };
 /** One request: when it was sent and answered or given up, ms since the epoch, and whether the answer was good. */
 export type Sample = { sent: number; ended: number; good: boolean };
 
@@ -34,23 +34,23 @@ function ask({ url, host, good }: Polled): Promise<Sample> {
 
 export type Polling = { samples: Record<string, Sample[]>; stop: () => Promise<Record<string, Sample[]>> };
 
-/** Ten requests a second to each, or one in `everyMs`, until `stop`; which waits for the answers that are under way. */
+/** Ten requests a second to each, or one in `everyMs` (a target's own comes first), until `stop`; which waits for the answers that are under way. */
 export function startPolling(targets: Polled[], everyMs = 100): Polling {
   const samples: Record<string, Sample[]> = Object.fromEntries(targets.map(({ name }) => [name, []]));
   const underWay = new Set<Promise<void>>();
-  const timer = setInterval(() => {
-    for (const target of targets) {
+  const timers = targets.map((target) =>
+    setInterval(() => {
       const one = ask(target).then((sample) => {
         samples[target.name]?.push(sample);
         underWay.delete(one);
       });
       underWay.add(one);
-    }
-  }, everyMs);
+    }, target.everyMs ?? everyMs),
+  );
   return {
     samples,
     stop: async () => {
-      clearInterval(timer);
+      for (const timer of timers) clearInterval(timer);
       await Promise.all(underWay);
       return samples;
     },

@@ -169,6 +169,8 @@ export const pollEntry = (facts: LabFacts) =>
       // The start page answers even without a database.
       url: `http://${applicationVip(facts)}:7070/console/config/info`,
       good: (body) => body.includes('is_user_register'),
+      // Ten requests a second take a whole core from the real console and MySQL, which then never catch up.
+      everyMs: realRainbond ? 1000 : undefined,
     },
     {
       name: 'application',
