@@ -4,13 +4,13 @@ import { LogStore } from '@/lib/realtime/log-store';
 import { FailureEvidence } from './failure-evidence';
 import { attemptView, stepView } from './testing/run-fixture';
 
-const evidenceOf = (command: string) =>
+const evidenceOf = (command: string, message = 'not empty') =>
   htmlOf(
     <FailureEvidence
       step={stepView('ceph-disks/node3')}
       attempt={attemptView({
         state: 'failed',
-        error: { code: 'exit', part: 'act', exitCode: 1, line: 58, command, message: 'not empty', seq: 0 },
+        error: { code: 'exit', part: 'act', exitCode: 1, line: 58, command, message, seq: 0 },
       })}
       store={new LogStore()}
       onShowLine={() => {}}
@@ -31,3 +31,7 @@ test.each(['return 1', 'exit 2', 'return', 'exit "$status"', 'return $?', 'false
     expect(html).not.toContain('Failing command');
   },
 );
+
+test('shows where a script ended if it printed nothing', async () => {
+  expect(await evidenceOf('return 1', '')).toContain('Failing command, line 58 of the script');
+});

@@ -71,6 +71,8 @@ export function FailureEvidence({ step, attempt, store, onShowLine }: FailureEvi
   const lastLines = ownWords ? '' : error.message.trimEnd().split('\n').slice(-3).join('\n');
   // One line alone stands above already.
   const more = lastLines !== ownError(error.message);
+  // Without any output, the line at which the script ended is the only clue.
+  const showCommand = error.command !== '' && (lastLines === '' || !onlyEnds.test(error.command));
   return (
     <>
       <Facts>
@@ -118,7 +120,7 @@ export function FailureEvidence({ step, attempt, store, onShowLine }: FailureEvi
         )}
       </Facts>
       <Output>
-        {error.command !== '' && !onlyEnds.test(error.command) && (
+        {showCommand && (
           <>
             <h3>
               {t(error.part === 'upload' ? 'failure.file' : 'failure.command')}
