@@ -28,7 +28,7 @@ const page = async (over: Partial<InstalledCluster>) => {
 };
 
 test('an install that failed late is not told as finished', async () => {
-  expect(await page({})).toContain('in 12 min 4 s by run 3 · certificates valid until 2027-06-15');
+  expect(await page({})).toMatch(/last install .* \(run 3, 12 min 4 s\) · certificates valid until 2027-06-15/);
   for (const over of [{ state: 'failed' as const }, { state: 'running' as const, finishedAt: null }])
     expect(await page(over)).toContain('install not finished');
 });
