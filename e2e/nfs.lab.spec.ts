@@ -6,7 +6,7 @@ import { picturesOf } from './testing/looks';
 import { expectAsModelled, pauseOf } from './testing/model';
 import { startTyped } from './testing/operations';
 import { choose } from './testing/rainbond';
-import { endsWell } from './testing/run-log';
+import { endsWell, failureOf } from './testing/run-log';
 import { claim, slowly, storageIs, writerOn } from './testing/volume-writer';
 
 /** The kernel's NFS server and clients, in two virtual machines that are workers: one server, then a pair with its switches. */
@@ -21,9 +21,10 @@ let page: Page;
 let plan = '';
 
 test.beforeAll(async ({ browser }) => {
+  test.setTimeout(15 * 60_000);
   await lab.run('bundle', 'standin', 'nfs');
   await lab.run('down');
-  await Promise.all([lab.run('up', 'node1'), lab.run('vm', 'node2', 'node3')]);
+  await Promise.all([lab.run('up', 'node1'), lab.run('vm', '--images', 'node2', 'node3')]);
   facts = await lab.facts(3);
   running = await startConsole();
   page = await browser.newPage();
@@ -35,7 +36,19 @@ async function installed(): Promise<void> {
   await page.goto(plan);
   await review(page);
   await install(page);
-  await endsWell(page, page.getByText('Kubernetes is running on 3 nodes'), 40 * 60_000);
+  const good = page.getByText('Kubernetes is running on 3 nodes');
+  try {
+    await endsWell(page, good, 40 * 60_000);
+  } catch (error) {
+    // Several verification pods start at once, which can take an emulated machine longer than the step waits.
+    if (!/^.*Waited \d+ s for a test pod on every node/.test((error as Error).message)) throw error;
+    console.log('a test pod started too slowly: retrying the step once');
+    await failureOf(page)
+      .getByRole('button', { name: 'Retry Verify the pod network on node1' })
+      .click({ timeout: 20 * 60_000 });
+    await expect(failureOf(page)).toBeHidden({ timeout: 60_000 });
+    await endsWell(page, good, 40 * 60_000);
+  }
 }
 
 async function reviewSwitch(): Promise<void> {
