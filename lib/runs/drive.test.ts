@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { attemptsOf } from './attempt-row';
@@ -164,6 +165,25 @@ describe('drive', () => {
     expect(await run.drive()).toMatchObject({ state: 'succeeded' });
     expect(run.hosts.uploads).toEqual([{ host: 'n1', artifact: 'images/a.tar' }]);
     expect((await attemptsOf(database.pool, run.runId))[0]?.uploadedBytes).toBe(4096);
+  });
+
+  it('lets parallel steps upload the same file to a host only in turn', async () => {
+    const uploads = ['a.deb', 'b.deb'].map((artifact) => ({
+      ...{ artifact, path: `/tmp/${artifact}` },
+      ...{ sha256: '0', sizeBytes: 1, decompress: false },
+    }));
+    const run = await newRun().create(fakeRunbook(['a', 'b', 'c'].map((id) => ({ id, uploads }))));
+    const writing = new Set<string>();
+    run.hosts.on = async (point, _host, file) => {
+      if (point !== 'upload') return;
+      // On a real host, the second upload deletes the first one's temporary file.
+      if (writing.has(file)) throw new HostFailure('command-failed', false, 'No such file or directory');
+      writing.add(file);
+      await sleep(100);
+      writing.delete(file);
+    };
+    expect(await run.drive()).toMatchObject({ state: 'succeeded' });
+    expect(run.hosts.ran.size).toBe(3);
   });
 
   it('refuses an upload from outside the bundle', async () => {

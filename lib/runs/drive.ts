@@ -9,6 +9,7 @@ import { urgency } from './critical-path';
 import type { Engine } from './engine';
 import { executeStep } from './execute-step';
 import { checkFence, FencedError, fenced, takeOver } from './fence';
+import { FileLocks } from './file-locks';
 import { FirstChange } from './first-change';
 import { Patience } from './host-retry';
 import { LogWriter } from './log-writer';
@@ -72,6 +73,7 @@ export async function drive(engine: Engine, runId: string, options: DriveOptions
     log,
     patience: new Patience(hosts, engine.limits, say),
     uploads: new Semaphore(engine.limits.uploadsAtOnce),
+    fileLocks: new FileLocks(),
     downloads: new Semaphore(engine.limits.downloadsAtOnce),
     urgencyOf: (stepId) => ranks.get(stepId) ?? 0,
     firstChange: new FirstChange(run.runbook.steps),

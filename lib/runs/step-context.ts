@@ -4,6 +4,7 @@ import type { Step } from '@/lib/runbook/runbook';
 import type { AttemptRow } from './attempt-row';
 import type { Engine } from './engine';
 import { fenced, type Held } from './fence';
+import type { FileLocks } from './file-locks';
 import type { FirstChange } from './first-change';
 import type { Patience } from './host-retry';
 import type { ActRef, RunHosts } from './hosts-port';
@@ -27,6 +28,7 @@ export type DriveContext = {
   log: LogWriter;
   patience: Patience;
   uploads: Semaphore;
+  fileLocks: FileLocks;
   downloads: Semaphore;
   /** Seconds of work that wait for a step (critical-path.ts). */
   urgencyOf: (stepId: string) => number;

@@ -20,7 +20,7 @@ export async function uploadStep(context: StepContext): Promise<void> {
 
   const progress = noteBytes(context);
   let at = step.uploads[0]?.artifact ?? '';
-  await drive.uploads.with(signal, drive.urgencyOf(step.id), () =>
+  const copy = () =>
     context
       .patiently(() =>
         drive.hosts.upload(step.host, uploads, {
@@ -36,7 +36,11 @@ export async function uploadStep(context: StepContext): Promise<void> {
         if (error instanceof HostFailure && !error.retryable && !signal.aborted && error.code !== 'fenced')
           throw new StepFailure('upload', error.code, { command: at }, error);
         throw error;
-      }),
+      });
+  const paths = uploads.map((upload) => upload.path);
+  // Locks first: a step that waits for a file must not occupy one of the few upload slots.
+  await drive.fileLocks.with(signal, step.host, paths, () =>
+    drive.uploads.with(signal, drive.urgencyOf(step.id), copy),
   );
   await progress.end(step.uploads.reduce((total, { sizeBytes }) => total + sizeBytes, 0));
   await context.move('acting');
