@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { changePlan } from './testing/change-plan';
 import { type RunningConsole, startConsole } from './testing/console';
 import { createOwner, install, openStep, planAddress, planForMachines, review, saved } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
@@ -36,18 +37,21 @@ async function installed(): Promise<void> {
   await page.goto(plan);
   await review(page);
   await install(page);
-  const good = page.getByText('Kubernetes is running on 3 nodes');
+  const ended = () => endsWell(page, page.getByText('Kubernetes is running on 3 nodes'), 40 * 60_000);
   try {
-    await endsWell(page, good, 40 * 60_000);
+    await ended();
   } catch (error) {
-    // Several verification pods start at once, which can take an emulated machine longer than the step waits.
-    if (!/^.*Waited \d+ s for a test pod on every node/.test((error as Error).message)) throw error;
-    console.log('a test pod started too slowly: retrying the step once');
+    // While an emulated machine installs packages, its pods can take longer to start than a step waits.
+    const slow = /^.*?(Waited \d+ s for [^;]*)/.exec((error as Error).message)?.[1];
+    if (!slow) throw error;
+    console.log(`${slow}: retrying once, after the other steps have ended`);
+    await expect(page.getByRole('button', { name: 'Cancel run' })).toBeHidden(slowly);
     await failureOf(page)
-      .getByRole('button', { name: 'Retry Verify the pod network on node1' })
-      .click({ timeout: 20 * 60_000 });
-    await expect(failureOf(page)).toBeHidden({ timeout: 60_000 });
-    await endsWell(page, good, 40 * 60_000);
+      .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on \S+)$/ })
+      .first()
+      .click();
+    await expect(failureOf(page)).toBeHidden();
+    await ended();
   }
 }
 
@@ -67,6 +71,8 @@ test('one host serves volumes that another node reads', async () => {
   await server.getByRole('checkbox', { name: 'node1' }).uncheck();
   await server.getByRole('checkbox', { name: 'node2' }).check();
   await saved(page);
+  // On an emulated machine it fails its probes and keeps restarting.
+  await changePlan(page, ({ kubernetes }) => Object.assign(kubernetes, { metricsServer: false }));
   await installed();
   expect(await lab.ssh('node2', `cat ${folder}/archived-*/proof`)).toBe('slipway-storage-proof\n');
 });

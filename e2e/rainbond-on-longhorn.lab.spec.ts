@@ -1,9 +1,10 @@
 import { expect, type Page, test } from '@playwright/test';
 import { newChoice } from '@/lib/plan/new-choice';
-import { planSchema } from '@/lib/plan/schema';
+import type { Plan } from '@/lib/plan/schema';
 import { scriptFile } from '@/lib/text/script-file';
 import { type Application, loginOf, signIn } from './smoke/ready';
 import { lowerCpuRequests } from './smoke/storage';
+import { changePlan } from './testing/change-plan';
 import { type RunningConsole, startConsole } from './testing/console';
 import { createOwner, install, planAddress, planForMachines, review } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
@@ -40,25 +41,19 @@ test.beforeAll(async ({ browser }) => {
 test.afterAll(() => lab.end(running, page));
 
 /** Longhorn, with no more load than emulated workers can carry. */
-async function planLonghorn(): Promise<void> {
-  const address = `${running.url}/api/v1/plans/${planId}`;
-  const stored = await (await page.request.get(address)).json();
-  const plan = planSchema.parse(stored.plan);
+function withLonghorn(plan: Plan): void {
   const env = ['HUB', 'MINIO'].map((name) => ({ name: `${name}_DATA_STORAGE_REQUEST`, value: '1' }));
   plan.hosts[0]?.roles.push('gateway', 'build');
   plan.storage = Object.assign(newChoice('storage', 'longhorn'), { replicas: 2 });
   Object.assign(plan.kubernetes, { fastFailover: false, metricsServer: false, auditLog: false });
   Object.assign(plan.rainbond, { replicas: 1, consoleReplicas: 1, values: JSON.stringify({ operator: { env } }) });
-  const data = { plan, baseRevision: stored.revision };
-  await expect(await page.request.put(address, { data, headers: { origin: running.url } })).toBeOK();
-  await page.reload();
 }
 
 test('one install brings Longhorn and Rainbond, and tests both', async () => {
   await planForMachines(page, facts);
   planId = planAddress(page).split('/').at(-1) ?? '';
   await planRainbond(page, facts, database);
-  await planLonghorn();
+  await changePlan(page, withLonghorn);
   await review(page);
   await install(page);
   await applyOverrides('longhorn', 'mixed-cluster');

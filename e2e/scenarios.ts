@@ -409,6 +409,8 @@ export const scenarios: Scenario[] = [
     name: 'nfs',
     about: 'one NFS server, then a pair, in virtual machines',
     command: spec('nfs'),
+    // Under emulation, installing the client's dependencies takes eight minutes.
+    env: { LAB_VM_PACKAGES: 'nfs-common' },
     needs: ['nfs-provisioner'],
     minutes: 26,
     golden: ['nfs-server', 'nfs-pair', 'switch-nfs'],
