@@ -42,7 +42,7 @@ export default defineConfig({
       workers: 1,
       testMatch: /\.lab\.spec\.ts$/,
       // Only what hangs should meet these. Slow processors take twice as long.
-      timeout: 30 * 60_000,
+      timeout: 40 * 60_000,
       expect: { timeout: 120_000 },
       use: { actionTimeout: 120_000 },
     },

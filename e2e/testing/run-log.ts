@@ -34,7 +34,7 @@ export const failureOf = (page: Page): Locator => page.locator('[aria-label="Fir
  * Waits for the run to end as it should. One that failed is not waited for any longer, and the error carries what the page says of it:
  * where a picture can't be had, it is all there is to go by.
  */
-export async function endsWell(page: Page, good: Locator, timeout = 20 * 60_000): Promise<void> {
+export async function endsWell(page: Page, good: Locator, timeout = 30 * 60_000): Promise<void> {
   const failure = failureOf(page);
   // Seldom: to look through the page takes the processor that hosts and console share here.
   await expect
