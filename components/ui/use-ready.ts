@@ -5,25 +5,61 @@ type TextField = HTMLInputElement | HTMLTextAreaElement;
 
 const textFields = 'textarea, input:not([type=checkbox], [type=radio], [type=file], [type=hidden])';
 
-/** As if it were typed now. React compares with what it saw last in the field, and sees what is assigned to the element's own `value`. */
-function typeAgain(field: TextField, text: string): void {
-  field.value = field.defaultValue;
-  Reflect.set(Object.getPrototypeOf(field), 'value', text, field);
-  field.dispatchEvent(new Event('input', { bubbles: true }));
+/**
+ * Hydration leaves an input alone, but resets a textarea's text and selection: React assigns `defaultValue`, and then `value` if
+ * `textContent` matches. This hides both properties from React until the returned function is called.
+ */
+function protectTextareas(): () => void {
+  const protectedFields = new Set<HTMLTextAreaElement>();
+  const protect = (field: EventTarget | null) => {
+    if (!(field instanceof HTMLTextAreaElement)) return;
+    protectedFields.add(field);
+    const hidden = { configurable: true, get: () => '', set: () => undefined };
+    Object.defineProperties(field, { defaultValue: hidden, textContent: hidden });
+  };
+  // The rest of the page may still be loading.
+  const onFocus = (event: FocusEvent) => protect(event.target);
+  window.addEventListener('focusin', onFocus, true);
+  for (const field of document.querySelectorAll('textarea')) protect(field);
+  return () => {
+    window.removeEventListener('focusin', onFocus, true);
+    for (const field of protectedFields) {
+      Reflect.deleteProperty(field, 'defaultValue');
+      Reflect.deleteProperty(field, 'textContent');
+    }
+    protectedFields.clear();
+  };
+}
+
+// When the module loads, because effects run only after hydration.
+const releaseTextareas = typeof window === 'undefined' ? undefined : protectTextareas();
+
+/** Returns a function that enters the field's current text again, as if it were typed then, and restores the selection. */
+function replayOf(field: TextField): () => void {
+  const { value, selectionStart, selectionEnd } = field;
+  return () => {
+    // React ignores an input event if the value is the last one that was assigned to the element's own `value` property.
+    field.value = field.defaultValue;
+    Reflect.set(Object.getPrototypeOf(field), 'value', value, field);
+    field.dispatchEvent(new Event('input', { bubbles: true }));
+    // Email and number fields have no selection.
+    if (selectionStart !== null) field.setSelectionRange(selectionStart, selectionEnd);
+  };
 }
 
 /**
- * Marks the page with `data-ready` once its scripts are at work. The server draws fields long before a slow line has brought those, and
- * React would put back what was typed into them meanwhile.
+ * Marks the page with `data-ready` once it is hydrated. On a slow connection, fields are visible long before their scripts load, and
+ * React would discard what was typed in the meantime.
  */
 export function useReady(): void {
   useLayoutEffect(() => {
-    const typed = [...document.querySelectorAll<TextField>(textFields)]
+    releaseTextareas?.();
+    const replays = [...document.querySelectorAll<TextField>(textFields)]
       .filter(({ value, defaultValue }) => value !== defaultValue)
-      .map((field) => ({ field, text: field.value }));
-    // Outside of React's own work, so that each field's change is drawn before the next one builds on it.
+      .map(replayOf);
+    // Outside React's commit, so that each field's change is rendered before the next one builds on it.
     queueMicrotask(() => {
-      for (const { field, text } of typed) typeAgain(field, text);
+      for (const replay of replays) replay();
       document.documentElement.setAttribute('data-ready', '');
     });
   }, []);

@@ -1,7 +1,17 @@
 import { expect, type Page, test } from '@playwright/test';
 import { planFromYaml } from '../../lib/plan/document/plan-yaml';
 import { type RunningConsole, startConsole } from '../testing/console';
-import { answerMeasure, createOwner, importPlan, newCredential, openStep, pageErrors, saved } from '../testing/journey';
+import {
+  answerMeasure,
+  createOwner,
+  importPlan,
+  newCredential,
+  openStep,
+  pageErrors,
+  saved,
+  scriptsAtWork,
+  withoutScripts,
+} from '../testing/journey';
 import { axeOn, picturesOf } from '../testing/looks';
 
 /** Whom the console asks for packages and images: measured, chosen, and a table of one's own. */
@@ -94,6 +104,7 @@ test('what is half typed is told at its field, stored all the same, and there af
   await page.setViewportSize({ width: 1440, height: 900 });
   await addresses('dl.k8s.io').fill('https://nexus.corp.example/k8s\nhttps://dl.k8s.io');
   await expect(page.getByText('can’t be used')).toHaveCount(0);
+  await expect(addresses('dl.k8s.io')).toHaveValue('https://nexus.corp.example/k8s\nhttps://dl.k8s.io');
 });
 
 test('a server gets a login by a stored password', async () => {
@@ -104,4 +115,48 @@ test('a server gets a login by a stored password', async () => {
   await newCredential(page, { name: 'harbor', password: 'pull only 7' }, login.getByRole('combobox'));
   await accessible();
   expect((await stored())?.logins).toEqual({ 'harbor.corp.example': { user: 'pull', credential: 'harbor' } });
+});
+
+test('multiline fields keep what was replaced, appended or deleted before the page’s scripts loaded', async () => {
+  await page.getByLabel('Another source').fill('docker.io');
+  await page.getByRole('button', { name: 'Add source' }).click();
+  await addresses('docker.io').fill('https://hub.corp.example');
+  await expect.poll(async () => (await stored())?.mirrors['docker.io']).toEqual(['https://hub.corp.example']);
+
+  const loadScripts = await withoutScripts(page, page.url());
+  await addresses('dl.k8s.io').fill('https://files.corp.example');
+  await addresses('docker.io').clear();
+  await addresses('registry.k8s.io').press('Control+End');
+  await page.keyboard.type('\nhttps://registry.k8s.io');
+  loadScripts();
+  await expect
+    .poll(async () => (await stored())?.mirrors)
+    .toEqual({
+      'dl.k8s.io': ['https://files.corp.example'],
+      'docker.io': [],
+      'registry.k8s.io': ['https://harbor.corp.example/k8s', 'https://registry.k8s.io'],
+    });
+  await expect(addresses('dl.k8s.io')).toHaveValue('https://files.corp.example');
+});
+
+test('a selection made before the page’s scripts loaded is replaced by what is typed afterwards', async () => {
+  const loadScripts = await withoutScripts(page, page.url());
+  await addresses('dl.k8s.io').selectText();
+  loadScripts();
+  await scriptsAtWork(page);
+  await page.keyboard.type('https://dl.k8s.io');
+  await expect(addresses('dl.k8s.io')).toHaveValue('https://dl.k8s.io');
+});
+
+test('typing in the middle of a text continues there when the page’s scripts load', async () => {
+  await expect.poll(async () => (await stored())?.mirrors['dl.k8s.io']).toEqual(['https://dl.k8s.io']);
+  const loadScripts = await withoutScripts(page, page.url());
+  await addresses('dl.k8s.io').press('Control+Home');
+  await page.keyboard.type('https://files.');
+  loadScripts();
+  await scriptsAtWork(page);
+  await page.keyboard.type('corp.example\n');
+  await expect
+    .poll(async () => (await stored())?.mirrors['dl.k8s.io'])
+    .toEqual(['https://files.corp.example', 'https://dl.k8s.io']);
 });
