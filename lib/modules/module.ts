@@ -230,6 +230,8 @@ export type RainbondTraits<C = Rainbond> = {
   provesRegistry?: true;
   /** Its operator gives the built-in registry a login that everybody knows, unless it is told another. */
   knownRegistryLogin?: true;
+  /** Its gateways are a Deployment, whose pods can be scheduled on the same host. */
+  gatewayDeployment?: true;
   /** Releases before this one stop all gateways at once to replace them; absent: none does. */
   gatewaysInTurn?: string;
   /** A newer release comes by the upgrade, and not by an install. */

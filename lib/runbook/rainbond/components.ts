@@ -1,3 +1,5 @@
+import { lineOf } from '@/lib/modules/of-plan';
+import { scriptFile } from '@/lib/text/script-file';
 import type { Step } from '../runbook';
 import { stepId, stillHolds, waitFor } from '../step';
 import { clusterStep } from './cluster-step';
@@ -38,35 +40,41 @@ echo 'The application domain is ${target.domainSuffix}'`,
   });
 }
 
+const gateways = scriptFile('lib/runbook/rainbond/gateways.sh');
+
 /** Everything that the chart and the operator make, until it is Ready. What stands in the way is watched meanwhile, beside it. */
 export function rainbondComponents(target: RainbondTarget): Step {
   const { host } = target.runner;
-  const ready = componentsReady(componentsOf(target), idleOf(target));
   const { registry } = target.plan;
   const signsIn = registry.kind === 'external' && registry.credential !== '';
-  const wait = signsIn
-    ? `${provisionerSignsIn}
-ready_with_login() { provisioner_signs_in; components_ready; }
-`
-    : '';
+  const spreads =
+    lineOf(target.rainbond.kind).gatewayDeployment && target.nodes.filter(({ gateway }) => gateway).length > 1;
+  const components = componentsReady(componentsOf(target), idleOf(target));
+  const [ready, check] = spreads
+    ? [`${components}\n${gateways}\nall_ready() { components_ready && gateways_ready; }`, 'all_ready']
+    : [components, 'components_ready'];
+  // Repairs run during the wait, because the components may never become Ready without them.
+  const poll = spreads ? 'separate_and_check' : check;
+  const separate = spreads ? `${poll}() { separate_gateways; ${check}; }\n` : '';
+  const login = signsIn ? `${provisionerSignsIn}\nready_with_login() { provisioner_signs_in; ${poll}; }\n` : '';
   const seconds = 1800;
   return clusterStep(target, {
     action: 'rainbond-components',
     phase: 'rainbond',
     needs: [stepId(target.domainSuffix === '' ? 'rainbond-helm' : 'rainbond-suffix', { name: host })],
     observe: `${ready}
-components_ready >/dev/null 2>&1 || exit 1`,
+${check} >/dev/null 2>&1 || exit 1`,
     act: `${ready}
 ${waitFor}
 conditions() { kubectl -n ${namespace} get rainbondclusters.rainbond.io rainbondcluster -o 'go-template={{with .status}}{{range .conditions}}{{if ne .status "True"}}{{.type}}: {{.status}}{{with .message}} ({{.}}){{end}}{{"\\n"}}{{end}}{{end}}{{end}}'; }
 pods() { kubectl -n ${namespace} get pods --no-headers | awk '$3 != "Running" && $3 != "Completed"'; }
-${wait}if ! wait_for ${seconds} 'Rainbond' ${signsIn ? 'ready_with_login' : 'components_ready'}; then
+${separate}${login}if ! wait_for ${seconds} 'Rainbond' ${signsIn ? 'ready_with_login' : poll}; then
   { echo 'RainbondCluster conditions that are not True:'; conditions; echo 'Pods that are not running:'; pods; } >&2 || true
   exit 1
 fi
 components`,
     verify: `${ready}
-${stillHolds('components_ready', 600)}
+${stillHolds(check, 600)}
 echo 'Every component is Ready'`,
     deadlineSeconds: { act: seconds + 60, verify: 660 },
     estimateSeconds: 210,

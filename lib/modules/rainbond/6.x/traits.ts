@@ -128,6 +128,7 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '6.x' }>> = {
   provesRegistry: true,
   knownRegistryLogin: true,
   // The operator's `controllers/handler/apigateway.go`.
+  gatewayDeployment: true,
   gatewaysInTurn: '6.9.6',
   upgrades: true,
 };
