@@ -242,8 +242,11 @@ func (o *operator) pod(c object, name string, p part) object {
 				delete(container, kind)
 			}
 			container["name"], spec["containers"] = "apisix", []any{controller, container}
-			spec["affinity"].(object)["podAntiAffinity"] = object{"requiredDuringSchedulingIgnoredDuringExecution": []any{
-				object{"topologyKey": "kubernetes.io/hostname", "labelSelector": object{"matchLabels": object{"name": name}}}}}
+			// The real operator keeps gateways apart only since 6.9.6.
+			if str(o.cluster, "spec", "installVersion") != "v6.9.3-release" {
+				spec["affinity"].(object)["podAntiAffinity"] = object{"requiredDuringSchedulingIgnoredDuringExecution": []any{
+					object{"topologyKey": "kubernetes.io/hostname", "labelSelector": object{"matchLabels": object{"name": name}}}}}
+			}
 		}
 	} else if str(o.cluster, "spec", "imageHub", "domain") == "goodrain.me" && o.innerEntry() != "" {
 		spec["hostAliases"] = []any{object{"ip": o.innerEntry(), "hostnames": []any{"goodrain.me"}}}
