@@ -29,6 +29,8 @@ const Head = styled('header')({
   // A link in a sentence is told by more than its colour.
   '& .under a': { textDecoration: 'underline' },
   '& .under time': { whiteSpace: 'nowrap' },
+  // Moves to the next line as a whole.
+  '& .under .keep': { display: 'inline-block' },
   '& .grow': { flex: 1 },
   '& .MuiButton-root': { flex: 'none' },
   '& .console': {
@@ -87,11 +89,14 @@ export function ClusterHeader(props: HeaderProps) {
             took: duration((endedAt ?? startedAt) - startedAt),
             time: () => <ClockTime at={endedAt ?? startedAt} day />,
             run: (text) => <Link href={`/plans/${planId}/runs/${number}`}>{text}</Link>,
+            keep: (text) => <span className="keep">{text}</span>,
           })}
           {certificatesEndAt !== null && (
             <>
               {' · '}
-              {t.rich('certificates', { time: () => <ClockTime at={certificatesEndAt} day /> })}
+              <span className="keep">
+                {t.rich('certificates', { time: () => <ClockTime at={certificatesEndAt} day /> })}
+              </span>
             </>
           )}
         </div>
