@@ -1,9 +1,11 @@
 import { expect, type Locator } from '@playwright/test';
+import { scriptsAtWork } from './journey';
 
 /** What a user without a mouse does. Nothing here points, clicks or sets the focus by itself. */
 
 /** Presses Tab, or Shift and Tab, until the element has the focus. */
 export async function tabTo(goal: Locator, { back = false, most = 120 } = {}): Promise<void> {
+  await scriptsAtWork(goal.page());
   await expect(goal).toBeEnabled();
   for (let presses = 0; presses <= most; presses += 1) {
     if (await goal.evaluate((element) => element === document.activeElement)) return;

@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { reload } from './journey';
 
 /** axe as its makers call legacy: without a second page for frames of other sites, which the console has none of. */
 export const axeOn = (page: Page): AxeBuilder => new AxeBuilder({ page }).setLegacyMode();
@@ -47,5 +48,5 @@ export async function picturesOf(page: Page, name: string, ready: () => Promise<
   }
   await page.context().addCookies([{ name: 'slipway-language', value: 'en', url: new URL('/', page.url()).href }]);
   await page.emulateMedia({ colorScheme: 'light' });
-  await page.reload();
+  await reload(page);
 }
