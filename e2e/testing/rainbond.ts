@@ -2,7 +2,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zstdDecompressSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { deployMs, outageMs, startPolling } from '../../bench/parts/outage';
+import { deployMs, longestSilenceMs, outageMs, startPolling } from '../../bench/parts/outage';
 import { openTab } from './cluster-page';
 import { expect } from './expect';
 import { field, newCredential, openStep, saved } from './journey';
@@ -202,6 +202,11 @@ export async function killUnderLoad(
     await sleep(1_000);
   }
   const samples = await polling.stop();
+  // An outage lasts until the last failed request, so a single timeout on a busy machine extends it. These figures show the difference.
+  for (const [target, all] of Object.entries(samples))
+    console.log(
+      `${name} killed, ${target}: ${all.filter(({ good }) => !good).length} of ${all.length} requests failed; longest gap ${longestSilenceMs(all)} ms`,
+    );
   return {
     console: outageMs(samples.console ?? [], killed),
     application: outageMs(samples.application ?? [], killed),
