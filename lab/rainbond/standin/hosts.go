@@ -27,15 +27,33 @@ func addHost(file, ip string) {
 	f.Close()
 }
 
-// hostsJob runs once on each node, and again when the operator starts anew.
+func readyNodeUIDs(nodes []object) []string {
+	var uids []string
+	for _, n := range nodes {
+		for _, c := range items(n, "status", "conditions") {
+			if str(c, "type") == "Ready" && str(c, "status") == "True" {
+				uids = append(uids, str(n, "metadata", "uid"))
+			}
+		}
+	}
+	return uids
+}
+
+// hostsJob runs on all nodes when the operator starts, and whenever a new node becomes Ready, like upstream's NodeReconciler.
+// Nodes are compared by UID, because a replacement can have the name of the lost node.
 func (o *operator) hostsJob(c object) error {
 	const name = "hosts-job"
-	if o.applied["jobs/"+name].what != "" {
+	ready := readyNodeUIDs(o.nodes)
+	if !slices.ContainsFunc(ready, func(uid string) bool { return !slices.Contains(o.seenNodes, uid) }) {
 		return nil
+	}
+	// A Job can't be run again or updated.
+	if err := o.k.remove(o.path("jobs") + "/" + name); err != nil {
+		return err
 	}
 	labels := object{"belongTo": "rainbond-operator", "creator": "Rainbond", "name": "rbd-hub", "rainbond.io/hosts-job": "true"}
 	image := str(o.cluster, "spec", "rainbondImageRepository") + "/alpine:3"
-	return o.ensure("jobs", object{"apiVersion": "batch/v1", "kind": "Job", "metadata": o.meta(c, name), "spec": object{
+	err := o.k.apply(o.path("jobs"), object{"apiVersion": "batch/v1", "kind": "Job", "metadata": o.meta(c, name), "spec": object{
 		"ttlSecondsAfterFinished": 60, "parallelism": len(o.nodes), "completions": len(o.nodes), "backoffLimit": 0,
 		"template": object{"metadata": object{"labels": labels}, "spec": object{
 			"restartPolicy": "OnFailure", "tolerations": []any{object{"operator": "Exists"}},
@@ -47,4 +65,8 @@ func (o *operator) hostsJob(c object) error {
 			"volumes": []any{object{"name": "hosts", "hostPath": object{"path": "/etc/hosts"}}},
 		}},
 	}})
+	if err == nil {
+		o.seenNodes = append(o.seenNodes, ready...)
+	}
+	return err
 }

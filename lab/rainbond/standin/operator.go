@@ -20,6 +20,8 @@ type operator struct {
 	pods    []object
 	claims  map[string]object
 	nodes   []object
+
+	seenNodes []string // UIDs of the nodes that were Ready when a hosts job was created
 }
 
 type appliedAt struct {
