@@ -30,17 +30,35 @@ export async function lastStored(page: Page): Promise<number> {
 /** Not by its role, for which the browser would work out the names of all elements at each look. */
 export const failureOf = (page: Page): Locator => page.locator('[aria-label="First failure"]');
 
+/** An overdue run counts as stuck when it logs nothing for this long. */
+const longestSilence = 5 * 60_000;
+
 /**
- * Waits for the run to end as it should. One that failed is not waited for any longer, and the error carries what the page says of it:
- * where a picture can't be had, it is all there is to go by.
+ * Waits for the run to succeed, and beyond `timeout` for as long as its log grows: a slow machine must not fail a test.
+ * A failed run ends the wait. The error includes the page's text, because CI may keep no screenshot.
  */
 export async function endsWell(page: Page, good: Locator, timeout = 30 * 60_000): Promise<void> {
   const failure = failureOf(page);
-  // Seldom: to look through the page takes the processor that hosts and console share here.
-  await expect
-    .poll(async () => (await good.first().isVisible()) || (await failure.isVisible()), { timeout, intervals: [2_000] })
-    .toBe(true)
-    .catch(() => {});
+  const endsWithin = (ms: number) =>
+    expect
+      // Searching the page takes CPU that the hosts and Slipway share here, so poll rarely.
+      .poll(async () => (await good.first().isVisible()) || (await failure.isVisible()), {
+        timeout: ms,
+        intervals: [2_000],
+      })
+      .toBe(true)
+      .then(
+        () => true,
+        () => false,
+      );
+  let ended = await endsWithin(timeout);
+  let seen = -1;
+  while (!ended) {
+    const newest = await lastStored(page);
+    if (newest === seen) break;
+    seen = newest;
+    ended = await endsWithin(Math.min(timeout, longestSilence));
+  }
   // The log may say it, too.
   if (await good.first().isVisible()) return;
   const last = (await storedLines(page)).slice(-60).map(({ host, step, text }) => `${host}\t${step}\t${text}`);
