@@ -63,13 +63,7 @@ func (o *operator) writeConditions(components []object) error {
 	// "once", as in the real one: a component that dies later doesn't take it back
 	check("Running", true, func() *looked {
 		for _, c := range components {
-			ready := ""
-			for _, one := range items(c, "status", "conditions") {
-				if str(one, "type") == "Ready" {
-					ready = str(one, "status")
-				}
-			}
-			if ready != "True" {
+			if !isReady(c) {
 				return &looked{"RbdComponentNotReady", fmt.Sprintf("RbdComponent(%s) not ready", str(c, "metadata", "name"))}
 			}
 		}

@@ -27,24 +27,17 @@ func addHost(file, ip string) {
 	f.Close()
 }
 
-func readyNodeUIDs(nodes []object) []string {
-	var uids []string
-	for _, n := range nodes {
-		for _, c := range items(n, "status", "conditions") {
-			if str(c, "type") == "Ready" && str(c, "status") == "True" {
-				uids = append(uids, str(n, "metadata", "uid"))
-			}
-		}
-	}
-	return uids
-}
-
 // hostsJob runs on all nodes when the operator starts, and whenever a new node becomes Ready, like upstream's NodeReconciler.
 // Nodes are compared by UID, because a replacement can have the name of the lost node.
 func (o *operator) hostsJob(c object) error {
 	const name = "hosts-job"
-	ready := readyNodeUIDs(o.nodes)
-	if !slices.ContainsFunc(ready, func(uid string) bool { return !slices.Contains(o.seenNodes, uid) }) {
+	var added []string
+	for _, n := range o.nodes {
+		if uid := str(n, "metadata", "uid"); isReady(n) && !slices.Contains(o.seenNodes, uid) {
+			added = append(added, uid)
+		}
+	}
+	if len(added) == 0 {
 		return nil
 	}
 	// A Job can't be run again or updated.
@@ -66,7 +59,7 @@ func (o *operator) hostsJob(c object) error {
 		}},
 	}})
 	if err == nil {
-		o.seenNodes = append(o.seenNodes, ready...)
+		o.seenNodes = append(o.seenNodes, added...)
 	}
 	return err
 }

@@ -178,3 +178,13 @@ func texts(o any, path ...string) []string {
 }
 
 func now() string { return time.Now().UTC().Format(time.RFC3339) }
+
+// isReady reports whether a node, pod or component has the condition Ready=True.
+func isReady(o object) bool {
+	for _, condition := range items(o, "status", "conditions") {
+		if str(condition, "type") == "Ready" {
+			return str(condition, "status") == "True"
+		}
+	}
+	return false
+}

@@ -178,10 +178,8 @@ func (o *operator) component(c object) error {
 			continue
 		}
 		pods = append(pods, object{"name": str(pod, "metadata", "name")})
-		for _, condition := range items(pod, "status", "conditions") {
-			if str(condition, "type") == "Ready" && str(condition, "status") == "True" && dig(pod, "metadata", "deletionTimestamp") == nil {
-				ready++
-			}
+		if isReady(pod) && dig(pod, "metadata", "deletionTimestamp") == nil {
+			ready++
 		}
 	}
 	if err := o.writeStatus(c, pods, replicas, ready, "", ""); err != nil {

@@ -117,10 +117,8 @@ func stateOf(k *kube, c object) (object, error) {
 	status, byAge := "starting", map[string][]any{"new_pods": nil, "old_pods": nil}
 	for _, pod := range pods {
 		state, age := "INITIATING", "old_pods"
-		for _, condition := range items(pod, "status", "conditions") {
-			if str(condition, "type") == "Ready" && str(condition, "status") == "True" {
-				state = "RUNNING"
-			}
+		if isReady(pod) {
+			state = "RUNNING"
 		}
 		if dig(pod, "metadata", "deletionTimestamp") != nil {
 			state = "TEMINATING" // upstream's spelling
