@@ -123,7 +123,7 @@ func (r *request) sql(statement string, values ...any) [][]string {
 	return rows
 }
 
-func literal(text string) string { 
+func literal(text string) string {
 	return "'" + strings.NewReplacer(`\`, `\\`, "'", "''").Replace(text) + "'"
 }
 
