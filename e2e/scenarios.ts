@@ -31,6 +31,8 @@ export type Scenario = {
 
 const spec = (...names: string[]) => ['lab', ...names.map((name) => `e2e/${name}.lab.spec.ts`)];
 const operation = (...names: string[]) => names.map((name) => `lib/operations/${name}/**`);
+/** Under emulation, installing the client's dependencies takes eight minutes. */
+const withNfsClient = { LAB_VM_PACKAGES: 'nfs-common' };
 
 export const scenarios: Scenario[] = [
   {
@@ -393,6 +395,7 @@ export const scenarios: Scenario[] = [
     name: 'longhorn',
     about: 'Longhorn in virtual machines',
     command: spec('longhorn'),
+    env: withNfsClient,
     needs: ['longhorn'],
     minutes: 60,
     paths: ['lib/modules/storage/longhorn/**'],
@@ -401,6 +404,7 @@ export const scenarios: Scenario[] = [
     name: 'rainbond-on-longhorn',
     about: 'Rainbond and an application with their volumes on Longhorn, in containers and virtual machines',
     command: spec('rainbond-on-longhorn'),
+    env: withNfsClient,
     needs: ['longhorn'],
     minutes: 60,
     paths: ['lib/modules/storage/longhorn/**', 'lab/overrides/{longhorn,mixed-cluster}.yaml'],
@@ -409,8 +413,7 @@ export const scenarios: Scenario[] = [
     name: 'nfs',
     about: 'one NFS server, then a pair, in virtual machines',
     command: spec('nfs'),
-    // Under emulation, installing the client's dependencies takes eight minutes.
-    env: { LAB_VM_PACKAGES: 'nfs-common' },
+    env: withNfsClient,
     needs: ['nfs-provisioner'],
     minutes: 26,
     golden: ['nfs-server', 'nfs-pair', 'switch-nfs'],
