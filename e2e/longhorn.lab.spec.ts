@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './testing/console';
+import { disableMetricsServer, retryingTimeouts } from './testing/emulated';
 import { createOwner, field, install, openStep, planAddress, planForMachines, review, saved } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
 import {
@@ -48,6 +49,8 @@ async function started(): Promise<void> {
   await install(page);
 }
 
+const installed = () =>
+  retryingTimeouts(page, () => endsWell(page, page.getByText('Kubernetes is running on 3 nodes'), 55 * 60_000));
 const healthy = async () => becomesHealthy(await volumeOf('written'));
 const servedBy = async () => ofVolume(await volumeOf('written'), '.status.currentNodeID');
 const nothingLost = () => expect.poll(() => writerOn(other).lostFor(server).catch(String), slowly).toEqual([]);
@@ -59,9 +62,10 @@ test('Longhorn comes with the install, which proves it on both workers', async (
   await choose(page, /^Storage$/, /^Longhorn/);
   await field(page, 'storage.replicas').fill('2');
   await saved(page);
+  await disableMetricsServer(page);
   await started();
   await applyOverrides('longhorn');
-  await endsWell(page, page.getByText('Kubernetes is running on 3 nodes'), 55 * 60_000);
+  await installed();
   await storageIs(page, plan, 'Up');
 });
 
@@ -118,7 +122,7 @@ test('with an empty disk it gets no copy, which the page says, until an install 
   );
   await page.setViewportSize({ width: 1440, height: 900 });
   await started();
-  await endsWell(page, page.getByText('Kubernetes is running on 3 nodes'));
+  await installed();
   await healthy();
   expect(await lab.ssh(server, 'ls /var/lib/longhorn/replicas/*/')).toContain('volume-head-');
   await nothingLost();

@@ -1,13 +1,13 @@
 import { expect, type Page, test } from '@playwright/test';
-import { changePlan } from './testing/change-plan';
 import { type RunningConsole, startConsole } from './testing/console';
+import { disableMetricsServer, retryingTimeouts } from './testing/emulated';
 import { createOwner, install, openStep, planAddress, planForMachines, review, saved } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
 import { picturesOf } from './testing/looks';
 import { expectAsModelled, pauseOf } from './testing/model';
 import { startTyped } from './testing/operations';
 import { choose } from './testing/rainbond';
-import { endsWell, failureOf } from './testing/run-log';
+import { endsWell } from './testing/run-log';
 import { claim, slowly, storageIs, writerOn } from './testing/volume-writer';
 
 /** The kernel's NFS server and clients, in two virtual machines that are workers: one server, then a pair with its switches. */
@@ -37,22 +37,7 @@ async function installed(): Promise<void> {
   await page.goto(plan);
   await review(page);
   await install(page);
-  const ended = () => endsWell(page, page.getByText('Kubernetes is running on 3 nodes'), 40 * 60_000);
-  try {
-    await ended();
-  } catch (error) {
-    // While an emulated machine installs packages, its pods can take longer to start than a step waits.
-    const slow = /^.*?(Waited \d+ s for [^;]*)/.exec((error as Error).message)?.[1];
-    if (!slow) throw error;
-    console.log(`${slow}: retrying once, after the other steps have ended`);
-    await expect(page.getByRole('button', { name: 'Cancel run' })).toBeHidden(slowly);
-    await failureOf(page)
-      .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on \S+)$/ })
-      .first()
-      .click();
-    await expect(failureOf(page)).toBeHidden();
-    await ended();
-  }
+  await retryingTimeouts(page, () => endsWell(page, page.getByText('Kubernetes is running on 3 nodes'), 40 * 60_000));
 }
 
 async function reviewSwitch(): Promise<void> {
@@ -71,8 +56,7 @@ test('one host serves volumes that another node reads', async () => {
   await server.getByRole('checkbox', { name: 'node1' }).uncheck();
   await server.getByRole('checkbox', { name: 'node2' }).check();
   await saved(page);
-  // On an emulated machine it fails its probes and keeps restarting.
-  await changePlan(page, ({ kubernetes }) => Object.assign(kubernetes, { metricsServer: false }));
+  await disableMetricsServer(page);
   await installed();
   expect(await lab.ssh('node2', `cat ${folder}/archived-*/proof`)).toBe('slipway-storage-proof\n');
 });

@@ -6,6 +6,7 @@ import { type Application, loginOf, signIn } from './smoke/ready';
 import { lowerCpuRequests } from './smoke/storage';
 import { changePlan } from './testing/change-plan';
 import { type RunningConsole, startConsole } from './testing/console';
+import { retryingTimeouts } from './testing/emulated';
 import { createOwner, install, planAddress, planForMachines, review } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
 import { applyOverrides, becomesHealthy, deleteReplica, longhorn, volumeOf, workers } from './testing/longhorn';
@@ -58,7 +59,7 @@ test('one install brings Longhorn and Rainbond, and tests both', async () => {
   await install(page);
   await applyOverrides('longhorn', 'mixed-cluster');
   await lowerCpuRequests();
-  await rainbondRuns(page, 110);
+  await retryingTimeouts(page, () => rainbondRuns(page, 110));
 });
 
 test('Rainbond’s claims are on Longhorn, sized by the plan’s values or from the disks', async () => {
