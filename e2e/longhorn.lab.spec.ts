@@ -118,7 +118,7 @@ test('with an empty disk it gets no copy, which the page says, until an install 
   await lab.run('start', server);
   await storageIs(page, plan, 'A replica is missing: default/written');
   await picturesOf(page, 'lab-longhorn-copy-missing', () =>
-    expect(page.getByText(/default\/written/)).toBeVisible(slowly),
+    expect(page.locator('[data-capability="storage-io"]')).toContainText('default/written', slowly),
   );
   await page.setViewportSize({ width: 1440, height: 900 });
   await started();
