@@ -141,8 +141,15 @@ test('the host with the volume’s only replica is removed: the replica moves fi
   await longhorn(`patch volumes.longhorn.io ${volume} --type merge -p '{"spec": {"numberOfReplicas": 1}}'`);
   await deleteReplica(volume, other);
   await lab.kubectl('node1', `delete deployment reader-${server} --ignore-not-found`);
-  await reviewRemoval(page, plan, server);
+  // A busy emulated host can miss the review's SSH timeout.
+  await expect(async () => {
+    await reviewRemoval(page, plan, server);
+    expect(await page.getByText(`${server} can’t be reached over SSH`).count()).toBe(0);
+  }).toPass(slowly);
   await expect(page.getByText(/instance-manager-.* is evicted when its operator allows it/)).toBeVisible();
+  // The lab runs one attacher and one provisioner. If they are on this host, their budgets allow no eviction.
+  const risks = page.getByRole('checkbox', { name: 'I accept the listed risks' });
+  if (await risks.isVisible()) await risks.check();
   await startRemoval(page, 'lab', server);
   await endsWell(page, page.getByText(`${server} was removed from the cluster`));
   await writerOn(other).goesOn();
