@@ -10,25 +10,22 @@ export const disableMetricsServer = (page: Page) =>
   changePlan(page, ({ kubernetes }) => Object.assign(kubernetes, { metricsServer: false }));
 
 /**
- * Pods can take longer to start than a step waits. Each such timeout gets one retry; any other failure fails the test.
+ * Pods can take longer to start than a step waits. The first such timeout is retried; any other failure fails the test.
  * @param ended waits for the run to succeed
  */
 export async function retryingTimeouts(page: Page, ended: () => Promise<void>): Promise<void> {
-  const retried = new Set<string>();
-  for (;;) {
-    try {
-      return await ended();
-    } catch (error) {
-      const timeout = /^.*?(Waited \d+ s for [^;]*)/.exec((error as Error).message)?.[1];
-      if (!timeout || retried.has(timeout)) throw error;
-      retried.add(timeout);
-      console.log(`${timeout}: retrying once, after the other steps have ended`);
-      await expect(page.getByRole('button', { name: 'Cancel run' })).toBeHidden(slowly);
-      await failureOf(page)
-        .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on \S+)$/ })
-        .first()
-        .click();
-      await expect(failureOf(page)).toBeHidden();
-    }
+  try {
+    await ended();
+  } catch (error) {
+    const timeout = /^.*?(Waited \d+ s for [^;]*)/.exec((error as Error).message)?.[1];
+    if (!timeout) throw error;
+    console.log(`${timeout}: retrying once, after the other steps have ended`);
+    await expect(page.getByRole('button', { name: 'Cancel run' })).toBeHidden(slowly);
+    await failureOf(page)
+      .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on \S+)$/ })
+      .first()
+      .click();
+    await expect(failureOf(page)).toBeHidden();
+    await ended();
   }
 }
