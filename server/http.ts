@@ -17,6 +17,8 @@ export async function preparePages(environment: Environment, options: PagesOptio
   const server = certificate ? createTlsServer(certificate) : createServer();
   // Node.js ends any request after five minutes: a large backup on a slow line takes longer. `admit` limits all other bodies.
   server.requestTimeout = 0;
+  // A request is lost if the server closes an idle connection just as it is reused. So the client has to close first, and proxies wait up to ten minutes.
+  server.keepAliveTimeout = 620_000;
   const app = next({
     dev: development,
     dir: process.cwd(),

@@ -14,6 +14,7 @@ export async function openPrivateOrigin(server: Server, environment: Environment
   let close = () => {};
   if (environment.SLIPWAY_TLS_CERT_FILE) {
     const plain = createServer((request, response) => void server.emit('request', request, response));
+    plain.keepAliveTimeout = server.keepAliveTimeout;
     plain.listen(0, '127.0.0.1');
     await once(plain, 'listening');
     host = '127.0.0.1';

@@ -1,4 +1,8 @@
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { Agent, get, type IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, type Page, test } from '@playwright/test';
 import type { Client } from 'pg';
 import { type RunningConsole, startConsoleWithDatabase } from '../testing/console';
@@ -34,6 +38,21 @@ async function open(path: string) {
 test('oversized bodies get 413', async () => {
   expect((await post('/api/auth/sign-in/email', 'x'.repeat(20_000))).status()).toBe(413);
   expect((await post('/api/v1/plans', 'x'.repeat(5e6))).status()).toBe(413);
+});
+
+test('an idle connection stays open for longer than proxies and scripts reuse theirs', async () => {
+  const agent = new Agent({ keepAlive: true });
+  async function health() {
+    const request = get(`${running.url}/api/health`, { agent });
+    const [response] = (await once(request, 'response')) as [IncomingMessage];
+    await text(response);
+    return { reused: request.reusedSocket, keepAlive: response.headers['keep-alive'] };
+  }
+  await health();
+  // By default, Node.js closes it after 6 seconds.
+  await sleep(7_000);
+  expect(await health()).toEqual({ reused: true, keepAlive: 'timeout=620' });
+  agent.destroy();
 });
 
 test('the editor names a text that is too long, and saves once it is corrected', async () => {
