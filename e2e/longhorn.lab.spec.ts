@@ -148,6 +148,9 @@ test('the host with the volume’s only replica is removed: the replica moves fi
   }).toPass(slowly);
   await expect(page.getByText(/instance-manager-.* is evicted when its operator allows it/)).toBeVisible();
   // The lab runs one attacher and one provisioner. If they are on this host, their budgets allow no eviction.
+  const blocked = await page.getByText(/PodDisruptionBudget \S+ requires all/).allTextContents();
+  expect(blocked.filter((line) => !/PodDisruptionBudget csi-(attacher|provisioner) /.test(line))).toEqual([]);
+  await expect(page.getByText(`can be used only on ${server}`)).toHaveCount(0);
   const risks = page.getByRole('checkbox', { name: 'I accept the listed risks' });
   if (await risks.isVisible()) await risks.check();
   await startRemoval(page, 'lab', server);
