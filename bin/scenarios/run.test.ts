@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -64,4 +64,18 @@ test('it gets its own switches and arguments, and no switch of another scenario'
   const env = { OTHER: '1', LAB_CEPH: '/ceph', KEPT: 'kept' };
   const { printed } = await run('echo "$* [$OWN] [$OTHER] [$LAB_CEPH] [$KEPT]"', one, env);
   expect(printed).toContain('test lab a.spec.ts [1] [] [] [kept]');
+});
+
+test('the record names the real Rainbond for exactly the specs that take it', async () => {
+  mkdirSync(path.join(folder, 'charts'));
+  writeFileSync(path.join(folder, 'charts/rainbond-6.9.3.tgz'), '');
+  const specs = globSync('e2e/*.lab.spec.ts');
+  const marked: string[] = [];
+  for (const spec of specs) {
+    const scenario = { ...one, command: ['lab', spec] };
+    const { record } = await run('echo 1 passed, 0 failed', scenario, { LAB_RAINBOND_SOURCE: folder });
+    if (record.one?.with?.includes('real-rainbond')) marked.push(spec);
+  }
+  expect(marked).toContain('e2e/smoke.lab.spec.ts');
+  expect(marked).toEqual(specs.filter((spec) => readFileSync(spec, 'utf8').includes('bundleWithRainbond(')));
 });

@@ -33,6 +33,10 @@ export type Runner = {
   print: (text: string) => void;
 };
 
+/** The specs that call `bundleWithRainbond`. */
+const takesRealRainbond =
+  /\/(smoke|real-rainbond|disaster-recovery|drill|mysql-migration|rainbond-on-longhorn|tutorial)\.lab\./;
+
 /** Runs one scenario, and records it only if it passed. */
 export async function runScenario(
   scenario: Scenario,
@@ -63,8 +67,7 @@ export async function runScenario(
     print(`FAILED ${scenario.name}: ended with ${code} after ${passed} passed tests\n`);
     return { passed, failed: 1 };
   }
-  const real =
-    /\/(smoke|real-rainbond|disaster-recovery)\./.test(scenario.command.join()) && isPresent('real-rainbond', env);
+  const real = takesRealRainbond.test(scenario.command.join()) && isPresent('real-rainbond', env);
   recordPass(record, scenario.name, {
     date: new Date().toISOString().slice(0, 10),
     ...state,
