@@ -2,6 +2,25 @@ import { z } from 'zod';
 import { byOperation, classify, harmless, inPlace, oneWay, risky } from '@/lib/plan/changes/policy';
 import { rainbondCommon } from '../common';
 
+const internetAccessSchema = z.discriminatedUnion('kind', [
+  /** The hosts connect to the Internet directly. */
+  z.object({ kind: z.literal('direct') }),
+  /** Rainbond's builder and console use an HTTP proxy. */
+  z.object({
+    kind: z.literal('proxy'),
+    /** Proxy URL without a login, such as `http://proxy.corp.example:3128`. */
+    url: z.string().default(''),
+    /** User name, if the proxy requires authentication. */
+    user: z.string().default(''),
+    /** ID of the stored password. */
+    credential: z.string().default(''),
+    /** Hosts that bypass the proxy, in NO_PROXY format. The cluster's own names and addresses are added. */
+    bypass: z.string().default(''),
+  }),
+  /** No Internet access. Disables Rainbond's app store. */
+  z.object({ kind: z.literal('none') }),
+]);
+
 const schema = z.object({
   kind: z.literal('6.x'),
   /** Rainbond version. */
@@ -34,6 +53,11 @@ const schema = z.object({
    * Rainbond uses the upstream image names regardless of `imageRepository`.
    */
   preload: z.enum(['images', 'dockerfile', 'source']).optional(),
+  /**
+   * How Rainbond reaches the Internet to fetch applications' images, source code and dependencies. If set, Rainbond's
+   * builder also uses the plan's mirrors and trusts the plan's registry. New plans set it.
+   */
+  internetAccess: internetAccessSchema.optional(),
   /** Language runtimes to copy to the build hosts, each as `SHA256 URL`. Applies only with `preload: source`. */
   buildRuntimes: z.array(z.string()).optional(),
   /** Serves Rainbond's console over HTTPS on port 443, to the admin networks only. Requires Rainbond 6.9.2 or later. */
@@ -47,6 +71,12 @@ const schema = z.object({
     .optional(),
 });
 
+classify(internetAccessSchema.options[1].shape, {
+  url: inPlace('rainbond'),
+  user: inPlace('rainbond'),
+  credential: inPlace('rainbond'),
+  bypass: inPlace('rainbond'),
+});
 classify(schema.shape, {
   version: byOperation('upgrade-rainbond'),
   sharedVolumes: risky('volumes', 'rainbond'),
@@ -54,6 +84,7 @@ classify(schema.shape, {
   sizeClaims: inPlace('newVolumes'),
   setUpConsole: harmless,
   preload: inPlace('rainbond'),
+  internetAccess: inPlace('rainbond'),
   buildRuntimes: inPlace('addition'),
   consoleTls: inPlace('rainbond'),
 });
