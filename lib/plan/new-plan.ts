@@ -1,4 +1,5 @@
 import { drawRouterId } from '@/lib/modules/entry/keepalived/traits';
+import { newApplicationFailoverSeconds } from './kubernetes/failover';
 import { switchesOn } from './kubernetes/new-kubernetes';
 import { defaultAdminNetworks } from './network/admin-networks';
 import { newChoice } from './new-choice';
@@ -70,7 +71,12 @@ export function newPlan(name: string, template: PlanTemplate = 'empty', random: 
       api: template === 'one-host' ? { kind: 'host' } : { kind: 'keepalived', virtualRouterId: routerId },
       application: { kind: 'none' },
     },
-    kubernetes: { version: usualKubernetes, ...switchesOn, pinImages: true },
+    kubernetes: {
+      version: usualKubernetes,
+      ...switchesOn,
+      applicationFailoverSeconds: newApplicationFailoverSeconds,
+      pinImages: true,
+    },
     adminNetworks: defaultAdminNetworks,
     hostFirewall: 'keep',
     selinux: 'permissive',

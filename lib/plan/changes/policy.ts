@@ -11,6 +11,7 @@ export const effects = [
   'controlPlane',
   'runtime',
   'podNetwork',
+  'eviction',
   'addition',
   'newVolumes',
   'storage',

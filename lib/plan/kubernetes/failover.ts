@@ -17,6 +17,9 @@ export const fastFailover = {
   tolerationSeconds: 3,
 } as const;
 
+/** `kubernetes.applicationFailoverSeconds` of new plans. In the slowest case above, it leaves an application 16 s to start within a minute. */
+export const newApplicationFailoverSeconds = 5;
+
 /** Whether Slipway tunes this cluster's control plane. It leaves that of an existing cluster alone. */
 export const tunesControlPlane = (plan: Pick<Plan, 'kubernetes'>): boolean =>
   plan.kubernetes.fastFailover === true && distributionOf(plan).made;
@@ -42,3 +45,11 @@ export function hasMutatingPolicies(plan: Pick<Plan, 'kubernetes'>): boolean {
 /** Whether platform pods get the short toleration. */
 export const evictsEarly = (plan: Pick<Plan, 'kubernetes'>): boolean =>
   tunesControlPlane(plan) && hasMutatingPolicies(plan);
+
+/** Whether `kubernetes.applicationFailoverSeconds` has an effect on the plan's cluster. */
+export const supportsApplicationFailover = (plan: Pick<Plan, 'kubernetes'>): boolean =>
+  distributionOf(plan).made && hasMutatingPolicies(plan);
+
+/** The toleration that Slipway gives application pods; undefined if they keep the API server's default. */
+export const applicationFailoverSeconds = (plan: Pick<Plan, 'kubernetes'>): number | undefined =>
+  supportsApplicationFailover(plan) ? plan.kubernetes.applicationFailoverSeconds : undefined;

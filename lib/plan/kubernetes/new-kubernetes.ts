@@ -1,5 +1,6 @@
 import { distributionOf } from '@/lib/modules/of-plan';
 import type { Plan } from '../schema';
+import { newApplicationFailoverSeconds } from './failover';
 
 /** Switches of `kubernetes` that plans from before them lack, which means off. */
 export const kubernetesSwitches = [
@@ -24,6 +25,7 @@ export const withKubernetesSwitches = (plan: Plan): Plan => ({
   kubernetes: {
     ...plan.kubernetes,
     ...Object.fromEntries(switchesOf(plan).map((name) => [name, true])),
+    ...(distributionOf(plan).made && { applicationFailoverSeconds: newApplicationFailoverSeconds }),
     pinImages: true,
   },
 });

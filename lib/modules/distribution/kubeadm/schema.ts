@@ -12,6 +12,11 @@ const schema = z.object({
    * prevents virtual IPs from moving under load. Disabled if unset.
    */
   fastFailover: z.boolean().optional(),
+  /**
+   * Seconds that application pods stay on an unreachable node before they are evicted. A pod's own toleration takes
+   * precedence. Requires `fastFailover` before Kubernetes 1.36. 5 in new plans. If unset, Kubernetes waits 300 seconds.
+   */
+  applicationFailoverSeconds: z.number().int().min(0).max(3600).optional(),
   /** Installs metrics-server, for `kubectl top` and autoscaling. Disabled if unset. */
   metricsServer: z.boolean().optional(),
   /** Reserves 512 MiB of memory on each node for the kubelet, containerd and sshd. Disabled if unset. */
@@ -44,6 +49,7 @@ classify(schema.shape, {
   encryptSecrets: fixed('encryption', 'cluster'),
   auditLog: oneWay('controlPlane', 'cluster'),
   fastFailover: oneWay('controlPlane', 'cluster'),
+  applicationFailoverSeconds: inPlace('eviction', 'cluster'),
   metricsServer: oneWay('addition', 'cluster'),
   reserveMemory: inPlace('controlPlane', 'cluster'),
 });
