@@ -9,6 +9,7 @@ import type { RunState } from '@/lib/runs/view';
 import { clusterProvedBy } from '@/lib/store/cluster-proof';
 import { pool } from '@/lib/store/pool';
 import { kindsThatLeave } from '@/lib/store/run-kinds';
+import { installedFixes } from './installed-fixes';
 
 /** The run that made a plan's cluster, and what it made it from. */
 export type Installed = {
@@ -25,6 +26,8 @@ export type Installed = {
   upgradedTo: Versions;
   /** Number of the run that took Rainbond away since; null while none did. */
   uninstalledBy: number | null;
+  /** See `hasFix`. Null until an install has succeeded. */
+  fixes: string[] | null;
   /** The newest one that says just what the cluster is. */
   revision: number;
   /** Milliseconds since the epoch. */
@@ -106,7 +109,14 @@ export async function installedOf(planId: string): Promise<Installed | null> {
   const { id: runId, document, primaries, ...rest } = row;
   const left = rest.removed.reduce(withoutHost, migratePlan(document));
   const plan = withPrimaries(withVersions(left, rest.upgradedTo), primaries);
-  return { planId, runId, ...rest, plan: rest.uninstalledBy === null ? plan : { ...plan, rainbond: { kind: 'none' } } };
+  const fixes = await installedFixes(planId);
+  return {
+    planId,
+    runId,
+    ...rest,
+    fixes,
+    plan: rest.uninstalledBy === null ? plan : { ...plan, rainbond: { kind: 'none' } },
+  };
 }
 
 /** The same with the kubeconfig that leads to the cluster, which is a secret. */

@@ -55,8 +55,8 @@ export async function madeBy(planId: string): Promise<string | null> {
   return installed && runsOf(installed);
 }
 
-const runsOf = ({ runId, uninstalledBy, removed, upgradedTo }: Installed): string =>
-  [runId, uninstalledBy ?? '', JSON.stringify(upgradedTo), ...removed].join(' ');
+const runsOf = ({ runId, uninstalledBy, removed, upgradedTo, fixes }: Installed): string =>
+  [runId, uninstalledBy ?? '', JSON.stringify([upgradedTo, fixes]), ...removed].join(' ');
 
 /**
  * Asks the cluster's API one thing, through any control plane that SSH reaches; null when no install of this plan made a cluster.

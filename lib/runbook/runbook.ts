@@ -169,6 +169,10 @@ export const runbookSchema = z.object({
   rainbond: z.object({ version: z.string(), installVersion: z.string() }).optional(),
   /** Releases of containerd and the other components in an install. Later runs keep them. */
   releases: z.record(z.string(), z.string()).optional(),
+  /** The `installFixes` of the Slipway that compiled an install. */
+  fixes: z.array(z.string()).optional(),
+  /** In an etcd restore: when its snapshot was taken, in milliseconds since the epoch. */
+  restoresTo: z.number().optional(),
   /** Host of MySQL's pair that is the primary when the run has succeeded: the plan gets a revision that says so. */
   mysqlPrimary: z.string().optional(),
   /** The same for the NFS pair. */

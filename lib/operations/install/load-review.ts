@@ -8,6 +8,7 @@ import type { FactsByHost } from '@/lib/plan/facts';
 import type { Finding } from '@/lib/plan/finding';
 import { blocking, findingsOf } from '@/lib/plan/findings';
 import { emptyBundle } from '@/lib/plan/images/bundle-index';
+import { installFixes } from '@/lib/plan/releases/install-fixes';
 import type { Plan } from '@/lib/plan/schema';
 import { loadSince } from '@/lib/preflight/changes-since-report';
 import { withPreflight } from '@/lib/preflight/findings';
@@ -94,7 +95,11 @@ export async function loadReview(planId: string, unsaved?: Plan): Promise<Review
   if (!index) return { ...none, artifacts };
   try {
     // The first control plane of a failed install keeps its settings too, until they are rolled out.
-    const runbook = { ...compile(plan, facts, index, planId, before ?? installed), releases: releasesOf(plan) };
+    const runbook = {
+      ...compile(plan, facts, index, planId, before ?? installed),
+      releases: releasesOf(plan),
+      fixes: [...installFixes],
+    };
     return { ...none, artifacts, runbook, sha256: runbookSha256(runbook) };
   } catch (error) {
     // What no rule has said before: the page shows it in place of the files.

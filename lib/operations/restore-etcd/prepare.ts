@@ -27,7 +27,7 @@ export async function prepareRestore(planId: string, asked: Form): Promise<Prepa
   const names = members.map(({ name }) => name).join(', ');
   if (!snapshot) return { ...about, ...refusal(chosen.why) };
   if (hosts.length === 0) return { ...about, ...refusal('no-such-host', { host: asked.on, names }) };
-  const runbook = compileRestore(plan, hosts, fileOfSnapshot(planId, snapshot));
+  const runbook = { ...compileRestore(plan, hosts, fileOfSnapshot(planId, snapshot)), restoresTo: snapshot.at };
   return {
     ...about,
     choices: {
