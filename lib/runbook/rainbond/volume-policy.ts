@@ -9,10 +9,11 @@ import { sha256 } from '../sha256';
 import { file, stepId, waitFor } from '../step';
 import { clusterStep } from './cluster-step';
 import { namespace, volumePolicyLabel } from './names';
+import { prepareContainer, prepareVolumesPolicy } from './prepare-volumes';
 import type { RainbondTarget } from './target';
 
 const name = 'slipway-application-volumes';
-/** With this label set to `true`, a namespace or a claim keeps `local-path`. */
+/** With this label set to `true`, a namespace or a claim keeps `local-path`, and a pod gets no init container. */
 const optOut = { key: 'slipway.io/local-volumes', operator: 'NotIn', values: ['true'] };
 
 const patch = (path: string, value: unknown) =>
@@ -60,6 +61,21 @@ const scopes = {
   },
 };
 
+/** The operator sets no fsGroup for it, and Prometheus images usually run as `nobody`. */
+const monitor = {
+  namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': namespace } },
+  objectSelector: { matchLabels: { name: 'rbd-monitor' } },
+};
+
+const withBindings = (policyName: string, spec: object, bindings: Record<string, object>) => [
+  { kind: 'MutatingAdmissionPolicy', name: policyName, spec },
+  ...Object.entries(bindings).map(([scope, matchResources]) => ({
+    kind: 'MutatingAdmissionPolicyBinding',
+    name: `${policyName}-${scope}`,
+    spec: { policyName, matchResources },
+  })),
+];
+
 /** The operator ignores `affinity` and `tolerations` of rbd-db. With this policy its pod respects NoSchedule, as the storage's driver does. */
 const databaseName = 'slipway-database-placement';
 const databaseSpecs = {
@@ -94,7 +110,10 @@ export function rainbondVolumePolicy(target: RainbondTarget): Step | null {
     deadlineSeconds: { act: 180 },
     estimateSeconds: 2,
   };
-  const functions = scriptFile('lib/runbook/rainbond/volume-policy.sh', { label: volumePolicyLabel });
+  const functions = scriptFile('lib/runbook/rainbond/volume-policy.sh', {
+    label: volumePolicyLabel,
+    container: prepareContainer,
+  });
   if (!storage)
     return clusterStep(target, {
       ...common,
@@ -103,23 +122,19 @@ export function rainbondVolumePolicy(target: RainbondTarget): Step | null {
       verify: `${functions}\nhas_no_policy >&2\necho 'New application volumes use ${localClass}'`,
     });
   const apiVersion = policyApiVersion(plan);
-  const spec = policySpec(storage);
+  const preparation = prepareVolumesPolicy(`${rainbond.imageRepository}/alpine:3`, optOut);
   const database = databaseNeedsPlacement(plan) ? Object.entries(databaseSpecs) : [];
-  const digest = sha256(JSON.stringify([spec, scopes, ...database])).slice(0, 16);
-  const labels = { [volumePolicyLabel]: digest };
-  const objects = [
-    { apiVersion, kind: 'MutatingAdmissionPolicy', metadata: { name, labels }, spec },
-    ...Object.entries(scopes).map(([scope, matchResources]) => ({
-      apiVersion,
-      kind: 'MutatingAdmissionPolicyBinding',
-      metadata: { name: `${name}-${scope}`, labels },
-      spec: { policyName: name, matchResources },
-    })),
-    ...database.map(([kind, spec]) => ({ apiVersion, kind, metadata: { name: databaseName, labels }, spec })),
+  const wanted = [
+    ...withBindings(name, policySpec(storage), scopes),
+    ...withBindings(prepareContainer, preparation, { ...scopes, monitor }),
+    ...database.map(([kind, spec]) => ({ kind, name: databaseName, spec })),
   ];
+  const digest = sha256(JSON.stringify(wanted)).slice(0, 16);
+  const labels = { [volumePolicyLabel]: digest };
+  const objects = wanted.map(({ kind, name, spec }) => ({ apiVersion, kind, metadata: { name, labels }, spec }));
   const path = '/run/slipway/rainbond-volumes/policy.yaml';
   const text = objects.map((each) => stringify(each, { lineWidth: 0, aliasDuplicateObjects: false })).join('---\n');
-  const works = `redirects ${digest} ${objects.length} ${quoteAll([storage.name, storage.shared ? 'ReadWriteMany' : 'ReadWriteOnce'])}`;
+  const works = `policies_work ${digest} ${objects.length} ${quoteAll([storage.name, storage.shared ? 'ReadWriteMany' : 'ReadWriteOnce'])}`;
   return clusterStep(target, {
     ...common,
     files: [file(path, '0600', text)],
@@ -128,6 +143,6 @@ export function rainbondVolumePolicy(target: RainbondTarget): Step | null {
     verify: `${functions}
 ${waitFor}
 wait_for 90 'the admission policy' ${works}
-echo ${quote(`New application volumes use StorageClass ${storage.name}`)}`,
+echo ${quote(`New application volumes use StorageClass ${storage.name}, and start empty and writable`)}`,
   });
 }
