@@ -37,5 +37,7 @@ unpack_folder() { # FOLDER
 
 replace_folder() { # FOLDER
   find "$1/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf --one-file-system -- {} + || return 1
+  # The application's first volume had none, and Kafka, for example, doesn't start beside it. rmdir keeps recovered files.
+  rmdir "$1/lost+found" 2> /dev/null || true
   unpack_folder "$1"
 }

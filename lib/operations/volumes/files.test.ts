@@ -26,6 +26,11 @@ diff <(list a) <(list b); ls b/lost+found; stat -c '%h' b/hard; [ "$(du -k b/spa
   expect([status, String(stdout), String(stderr)]).toEqual([0, 'stays\n2\n', '']);
 });
 
+onLinux('a restore removes the empty lost+found of a new file system', () => {
+  const { status, stdout } = bash('mkdir -p c/lost+found; pack_folder a | replace_folder c; find c -name lost+found');
+  expect([status, String(stdout)]).toEqual([0, 'c/deep/lost+found\n']);
+});
+
 onLinux('reading a volume twice gives the same bytes, so that restic stores them once', () => {
   expect(bash('pack_folder a > 1; touch -a a/.hidden; pack_folder a > 2; cmp 1 2').status).toBe(0);
 });
