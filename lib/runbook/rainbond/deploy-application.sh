@@ -10,6 +10,7 @@
 : "${administrator?user name in the console}"
 : "${password_file?has its password}"
 : "${port?of the test server}"
+: "${not_empty?its exit code if the volume has other files}"
 : "${storage_class?the class that its volume must get}"
 
 . lib/runbook/rainbond/console-api.sh
@@ -39,6 +40,7 @@ create_application() { # ARCHITECTURE
   echo "$alias" > component-alias
   {
     team PUT "apps/$alias/buildsource" "{\"service_source\":\"docker_run\",\"image\":\"$image:$1\",\"cmd\":\"\",\"arch\":\"$1\"}" &&
+      team PUT "apps/$alias/deploytype" '{"extend_method":"state_multiple"}' &&
       team POST "apps/$alias/ports" "{\"port\":$port,\"protocol\":\"http\",\"is_inner_service\":true}" &&
       team POST "apps/$alias/volumes" '{"volume_name":"data","volume_path":"/data","volume_type":"share-file","volume_capacity":1}' &&
       team POST "apps/$alias/build" '{"is_deploy":false}' &&
@@ -54,6 +56,16 @@ application_runs() { # ALIAS
   [ "$status" = running ] || { echo "its status is $status $(last_warning default involvedObject.namespace=default)"; return 1; }
 }
 
+why_not_running() { # ALIAS
+  local codes
+  codes=$(kubectl -n default get pods -l "service_alias=$1" -o 'jsonpath={.items[*].status.containerStatuses[*]..terminated.exitCode}') || codes=''
+  if [[ " $codes " == *" $not_empty "* ]]; then
+    echo "A new volume of StorageClass $storage_class isn't empty, so databases can't initialize it. See: kubectl -n default logs -l service_alias=$1 --all-containers"
+  else
+    echo "If it has no pod, see why the build failed: kubectl -n rbd-system logs -l name=rbd-chaos --tail=50"
+  fi
+}
+
 # The server answers with the content of its file, so this fails if the volume isn't writable.
 stores_word() { # HOST WORD
   local method answer
@@ -61,6 +73,7 @@ stores_word() { # HOST WORD
     answer=$(http_request "$method" "http://$1/$2" '' text/plain 0 "${entry_url#http://}" < /dev/null)
     [ "$(http_body <<< "$answer")" = "$2" ] && continue
     answer=${answer%%$'\n'*}
+    [ "$(http_status <<< "$answer")" != 200 ] || answer="a non-root user can't write to a new volume of StorageClass $storage_class"
     echo "$method http://$1/ at $entry_url doesn't return the stored data: ${answer:-no response}"
     return 1
   done
@@ -75,7 +88,7 @@ volume_has_class() { # ALIAS
 
 application_gone() { # ALIAS
   local left
-  left=$(kubectl -n default get deployments,persistentvolumeclaims -l "service_alias=$1" -o name) || return 1
+  left=$(kubectl -n default get statefulsets,persistentvolumeclaims -l "service_alias=$1" -o name) || return 1
   [ -z "$left" ] || { echo "not deleted yet: ${left//$'\n'/ }"; return 1; }
 }
 
@@ -84,7 +97,7 @@ prove_application() { # ARCHITECTURE
   wait_for 120 "the Rainbond console to accept the test application" create_application "$1"
   alias=$(cat component-alias)
   if ! wait_for 300 'the test application' application_runs "$alias"; then
-    echo "If it has no pod, see why the build failed: kubectl -n rbd-system logs -l name=rbd-chaos --tail=50" >&2
+    why_not_running "$alias" >&2
     return 1
   fi
   host=$(team GET "apps/$alias/ports" '' console_patiently | json_field domain_name)
@@ -114,7 +127,7 @@ deploy_through_console() {
   mkdir -p "$folder/image/root/data"
   cd "$folder/image" || exit 1
   base64 -d "$folder/server-$architecture.base64" > root/server
-  make_image "$architecture" '{"Entrypoint":["/server"],"WorkingDir":"/"}'
+  make_image "$architecture" '{"Entrypoint":["/server"],"WorkingDir":"/","User":"10001:10001"}'
   # shellcheck disable=SC2034
   registry_login=$(read_registry_login)
   wait_for 120 "the Rainbond image registry" push_image "$repository" "$architecture"

@@ -7,10 +7,10 @@ import { architectures } from './elf';
 import { pushImage } from './push-image';
 import { builtInRegistry } from './registry';
 import { proofAddressOf, type RainbondTarget } from './target';
-import { testServer, testServerPort } from './test-server';
+import { notEmptyCode, testServer, testServerPort } from './test-server';
 
 /**
- * bash: `can_deploy` signs in as the administrator, and `deploy_through_console` tests an application with a volume. Slipway has no login where
+ * bash: `can_deploy` signs in as the administrator, and `deploy_through_console` tests a stateful, non-root application with a volume. Slipway has no login where
  * the console had accounts already, or after its users changed the password; then `can_deploy` says so and fails.
  */
 export function deployApplication(target: RainbondTarget, action: string): { script: string; files: StepFile[] } {
@@ -26,6 +26,7 @@ export function deployApplication(target: RainbondTarget, action: string): { scr
     entry_url: `http://${proofAddressOf(target)}`,
     image: `${external?.address ?? builtInRegistry}/${repository}`,
     port: testServerPort,
+    not_empty: notEmptyCode,
     storage_class: applicationClassOf(target.plan),
     repository,
     administrator: administratorName,

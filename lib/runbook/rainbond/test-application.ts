@@ -87,7 +87,7 @@ ${className}  rules:
 export function rainbondTestApplication(target: RainbondTarget, needs: string[]): Step {
   const path = `${folder}/manifests.yaml`;
   const throughConsole = setsUpConsole(target.plan) ? deployApplication(target, action) : null;
-  const more = throughConsole ? ['console', quote(applicationClassOf(target.plan))] : [];
+  const more = throughConsole ? ['console', 'stateful', quote(applicationClassOf(target.plan))] : [];
   const key = proved(target, 'slipway-rainbond-proved', ...more);
   const deploy = throughConsole
     ? `${lastWarning}

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Architecture, architectures } from './elf';
-import { testServer } from './test-server';
+import { notEmptyCode, testServer } from './test-server';
 
 const machines = { amd64: { node: 'x64', qemu: 'qemu-x86_64' }, arm64: { node: 'arm64', qemu: 'qemu-aarch64' } };
 
@@ -17,19 +17,27 @@ function launcherOf(architecture: Architecture): string | null {
   return spawnSync(qemu, ['--version']).status === 0 ? qemu : null;
 }
 
-async function start(architecture: Architecture, withVolume: boolean) {
+/** @param content paths in its working directory; folders end with a slash */
+async function launch(architecture: Architecture, content: string[]) {
   const taken = createServer().listen(0, '127.0.0.1');
   await once(taken, 'listening');
   const { port } = taken.address() as AddressInfo;
   await once(taken.close(), 'close');
   const cwd = mkdtempSync(path.join(tmpdir(), 'slipway-server-'));
-  if (withVolume) mkdirSync(path.join(cwd, 'data'));
+  for (const name of content)
+    if (name.endsWith('/')) mkdirSync(path.join(cwd, name));
+    else writeFileSync(path.join(cwd, name), 'earlier');
   writeFileSync(path.join(cwd, 'server'), testServer(architecture, { address: '127.0.0.1', port }), { mode: 0o755 });
   const child = spawn(launcherOf(architecture) ?? '', ['./server'], { cwd });
   onTestFinished(() => {
     child.kill('SIGKILL');
     rmSync(cwd, { recursive: true });
   });
+  return { child, port, cwd };
+}
+
+async function start(architecture: Architecture, content: string[]) {
+  const { child, port, cwd } = await launch(architecture, content);
   const ask = async (method: string, at: string) => (await fetch(`http://127.0.0.1:${port}${at}`, { method })).text();
   await vi.waitFor(() => ask('GET', '/'), { timeout: 20_000 });
   return { child, ask, port, cwd };
@@ -39,7 +47,7 @@ describe.each(architectures)('the test server for %s', (architecture) => {
   const here = test.skipIf(launcherOf(architecture) === null);
 
   here('stores a word in its file, answers with it, and exits on SIGTERM', async () => {
-    const { child, ask, port, cwd } = await start(architecture, true);
+    const { child, ask, port, cwd } = await start(architecture, ['data/']);
     expect(await ask('PUT', `/${'x'.repeat(100)}`)).toBe('x'.repeat(64));
     expect(await ask('PUT', '/second')).toBe('second');
     // as a TCP probe does
@@ -50,8 +58,18 @@ describe.each(architectures)('the test server for %s', (architecture) => {
     expect(await once(child, 'exit')).toEqual([0, null]);
   });
 
+  here.each(['lost+found/', '.a', 'x'])('refuses to initialize a folder that contains %s', async (name) => {
+    const { child } = await launch(architecture, ['data/', `data/${name}`]);
+    expect(await once(child, 'exit')).toEqual([notEmptyCode, null]);
+  });
+
+  here('restarts on its own data', async () => {
+    const { ask } = await start(architecture, ['data/', 'data/word']);
+    expect(await ask('GET', '/')).toBe('earlier');
+  });
+
   here('returns nothing that it could not write', async () => {
-    const { ask } = await start(architecture, false);
+    const { ask } = await start(architecture, []);
     expect(await ask('PUT', '/lost')).toBe('');
   });
 });
