@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Cidr, contains, formatCidr, overlaps, parseCidr } from './cidr';
+import { type Cidr, contains, formatCidr, networkOf, overlaps, parseCidr, subtract } from './cidr';
 import { parseIpv4 } from './ipv4';
 
 const range = (text: string) => parseCidr(text) as Cidr;
@@ -34,4 +34,22 @@ test('ranges overlap when one holds the other, and not when they only touch', ()
 test('first and last address belong to the range', () => {
   const ips = ['10.0.0.0', '10.0.0.255', '10.0.1.0'].map((text) => parseIpv4(text) as number);
   expect(ips.map((ip) => contains(range('10.0.0.0/24'), ip))).toEqual([true, true, false]);
+});
+
+test('subtract covers each remaining address once, and no other', () => {
+  let seed = 1;
+  const random = (below: number) => {
+    seed = (seed * 48271) % 2147483647;
+    return seed % below;
+  };
+  const addresses = Array.from({ length: 256 }, (_, index) => 2 ** 32 - 256 + index);
+  const network = (prefix: number) => networkOf(addresses[random(256)] ?? 0, prefix);
+  for (let round = 0; round < 200; round++) {
+    const whole = network(random(33));
+    const excluded = Array.from({ length: random(6) }, () => network(24 + random(9)));
+    const left = subtract(whole, excluded);
+    expect(addresses.map((address) => left.filter((each) => contains(each, address)).length)).toEqual(
+      addresses.map((address) => Number(contains(whole, address) && !excluded.some((each) => contains(each, address)))),
+    );
+  }
 });

@@ -42,3 +42,11 @@ export function overlaps(a: Cidr, b: Cidr): boolean {
 export function contains(range: Cidr, address: number): boolean {
   return range.first <= address && address <= range.last;
 }
+
+/** The fewest networks that cover `range` without `excluded`, in ascending order. */
+export function subtract(range: Cidr, excluded: readonly Cidr[]): Cidr[] {
+  const overlapping = excluded.filter((each) => overlaps(range, each));
+  if (overlapping.length === 0) return [range];
+  if (overlapping.some(({ prefix }) => prefix <= range.prefix)) return [];
+  return [range.first, range.last].flatMap((end) => subtract(networkOf(end, range.prefix + 1), overlapping));
+}

@@ -3,7 +3,7 @@
 
 : "${domain?of the console}"
 : "${entry?ADDRESS:PORT of the entry}"
-: "${refused_at?ADDRESS:PORT at which this host arrives from outside the admin networks; empty if there is none}"
+: "${admitted_at?ADDRESS:PORT of the gateway on loopback; empty if this host is no gateway}"
 
 . lib/runbook/rainbond/http.sh
 
@@ -16,10 +16,10 @@ served_over_https() {
   shown=$(timeout 8 openssl s_client -connect "$entry" -servername "$domain" < /dev/null 2> /dev/null | tr -d '\000') || true
   [ "$(fingerprint <<< "$shown")" = "$wanted" ] || { echo "$entry doesn't present the plan's certificate for $domain"; return 1; }
   status=$(status_at "$entry")
-  [ "$status" = 200 ] || { echo "https://$domain/ at $entry returned ${status:-no response}"; return 1; }
-  echo "https://$domain/ is served at $entry with the plan's certificate"
-  [ -n "$refused_at" ] || return 0
-  status=$(status_at "$refused_at")
-  [ "$status" = 403 ] || { echo "https://$domain/ returned ${status:-no response} to a client outside the admin networks, expected 403"; return 1; }
-  echo 'Clients outside the admin networks are denied access'
+  [ "$status" = 403 ] || { echo "https://$domain/ at $entry returned ${status:-no response} to this host, expected 403: pods share their host's address"; return 1; }
+  echo "https://$domain/ at $entry has the plan's certificate, and denies access from the cluster's hosts"
+  [ -n "$admitted_at" ] || { echo "This host is no gateway, so it can't test access. Open https://$domain/ from an admin network"; return 0; }
+  status=$(status_at "$admitted_at")
+  [ "$status" = 200 ] || { echo "https://$domain/ at $admitted_at returned ${status:-no response}"; return 1; }
+  echo 'The console responds to an allowed client'
 }

@@ -1,12 +1,13 @@
-import { adminNetworksOf, admits, clusterAddressesOf } from '@/lib/plan/network/admin-networks';
+import { isOutside } from '@/lib/modules/entry/of-plan';
 import { setsUpConsole } from '@/lib/plan/rainbond/console-setup';
 import { consoleTlsOf } from '@/lib/plan/rainbond/console-tls';
 import { scriptFile } from '@/lib/text/script-file';
 import type { SecretSpec, Step } from '../runbook';
 import { file, stillHolds, waitFor } from '../step';
 import { clusterStep } from './cluster-step';
+import { consoleClientsOf } from './console-clients';
 import { namespace } from './names';
-import { proofAddressOf, type RainbondTarget } from './target';
+import type { RainbondTarget } from './target';
 
 const name = 'slipway-console';
 const secrets = { certificate: 'console-certificate', key: 'console-key' } as const;
@@ -22,8 +23,20 @@ export function consoleHttpsSecrets({ plan }: RainbondTarget): SecretSpec[] {
   }));
 }
 
-/** 443 is public, so the route itself admits the admin networks only. Terminals may be idle for 30 minutes. */
+/** Paths of terminals, logs, downloads and plugins, whose responses may pause for minutes. */
+const streams = 'websocket|[/_]sse|/mcp/|logs?(/|$)|proxy|plugins|download|export|backup';
+
+/**
+ * 443 is public, so each rule restricts its clients. The gateway tries another pod after a connect timeout, and for GET also after a read
+ * timeout. Streams, uploads and other writes can't be repeated, so they may be idle for 30 minutes.
+ */
 function manifests(domain: string, admitted: string[]): string {
+  const forward = (idleSeconds: number) => `backends: [{serviceName: rbd-app-ui, servicePort: 7070}]
+    websocket: true
+    timeout: {connect: 2s, send: ${idleSeconds}s, read: ${idleSeconds}s}
+    plugins:
+    - {name: ip-restriction, enable: true, config: {whitelist: ${JSON.stringify(admitted)}}}
+    - {name: redirect, enable: true, config: {http_to_https: true}}`;
   return `apiVersion: v1
 kind: Secret
 metadata: {name: ${name}, namespace: ${namespace}}
@@ -48,12 +61,15 @@ spec:
   http:
   - name: console
     match: {hosts: ["${domain}"], paths: ["/*"]}
-    backends: [{serviceName: rbd-app-ui, servicePort: 7070}]
-    websocket: true
-    timeout: {connect: 10s, send: 1800s, read: 1800s}
-    plugins:
-    - {name: ip-restriction, enable: true, config: {whitelist: ${JSON.stringify(admitted)}}}
-    - {name: redirect, enable: true, config: {http_to_https: true}}
+    ${forward(1800)}
+  - name: pages
+    priority: 1
+    match:
+      hosts: ["${domain}"]
+      paths: ["/*"]
+      methods: [GET, HEAD]
+      exprs: [{subject: {scope: Path}, op: RegexNotMatch, value: "${streams}"}]
+    ${forward(60)}
 `;
 }
 
@@ -76,23 +92,20 @@ echo "The plan has no domain for the Rainbond console: it is served on port 7070
 
 /** Serves the console at the plan's domain on port 443, or removes that route once the plan has none. */
 export function rainbondConsoleHttps(target: RainbondTarget, needs: string[]): Step | null {
-  const { plan, facts, rainbond, nodes, runner } = target;
+  const { plan, rainbond, nodes, runner, entryAddress } = target;
   const tls = consoleTlsOf(plan);
   if (!tls) return setsUpConsole(plan) || 'consoleTls' in rainbond ? withoutHttps(target, needs) : null;
-  const networks = adminNetworksOf(plan, facts) ?? [];
   const action = 'rainbond-console-https';
-  const manifest = file(
-    `/run/slipway/${action}/route.yaml`,
-    '0600',
-    manifests(tls.domain, [...networks, ...clusterAddressesOf(plan, facts)]),
-  );
+  const manifest = file(`/run/slipway/${action}/route.yaml`, '0600', manifests(tls.domain, consoleClientsOf(target)));
   const certificate = file(`/run/slipway/${action}/certificate.pem`, '0600', `@{secret:${secrets.certificate}}`);
-  // On a gateway, loopback is a client that no admin network has.
-  const outside = nodes.some((node) => node.gateway && node.name === runner.host) && !admits(networks, '127.0.0.1');
+  const gateways = nodes.filter(({ gateway }) => gateway);
+  const own = gateways.find((node) => node.name === runner.host);
+  // A load balancer may hide this host's address, or deny it access.
+  const direct = isOutside(plan.entry.application) ? (own ?? gateways[0]) : undefined;
   const functions = scriptFile('lib/runbook/rainbond/console-https.sh', {
     domain: tls.domain,
-    entry: `${proofAddressOf(target)}:443`,
-    refused_at: outside ? '127.0.0.1:443' : '',
+    entry: `${direct?.internalIP ?? entryAddress}:443`,
+    admitted_at: own ? '127.0.0.1:443' : '',
   });
   const input = `@{sha256:${manifest.path}}`;
   return clusterStep(target, {

@@ -63,19 +63,38 @@ test.each([
   expect(rainbondSecrets(target).some(({ id }) => id === 'rainbond-signing-key')).toBe(wanted);
 });
 
-test('the HTTPS route admits the admin networks and the hosts, and nothing else', () => {
-  const target = targetWith(
-    { consoleTls: { domain: 'console.example', credential: 'tls' } },
-    { adminNetworks: ['192.0.2.0/24'] },
-  );
-  const step = rainbondSteps(target).find(({ action }) => action === 'rainbond-console-https');
-  const [rule] = parseAllDocuments(step?.files[0]?.content ?? '')[2]?.toJS().spec.http ?? [];
-  expect(rule.match.hosts).toEqual(['console.example']);
-  expect(rule.plugins[0].config.whitelist.filter((each: string) => !/^10\.0\.0\.\d+$/.test(each))).toEqual([
-    '192.0.2.0/24',
-  ]);
-  expect(rule.plugins[0].config.whitelist).toContain('10.0.0.11');
-  expect(rainbondSecrets(target)).toContainEqual({
+const httpsTarget = targetWith(
+  { consoleTls: { domain: 'console.example', credential: 'tls' } },
+  { adminNetworks: ['192.0.2.0/24'] },
+);
+function httpsRules() {
+  const step = rainbondSteps(httpsTarget).find(({ action }) => action === 'rainbond-console-https');
+  return parseAllDocuments(step?.files[0]?.content ?? '')[2]?.toJS().spec.http;
+}
+
+test.each([
+  ['GET', '/', '60s'],
+  ['GET', '/static/dists/assets/logo.png', '60s'],
+  ['GET', '/console/teams/shop/overview', '60s'],
+  ['GET', '/console/regions/rainbond/websocket/event_log', '1800s'],
+  ['GET', '/console/sse/v2/tenants/shop', '1800s'],
+  ['GET', '/console/teams/shop/apps/web/logs', '1800s'],
+  ['GET', '/console/enterprise/region_name/rainbond/rbd-component-logs', '1800s'],
+  ['GET', '/console/rb_component_logs_sse', '1800s'],
+  ['POST', '/console/files/upload', '1800s'],
+])('over HTTPS, %s %s connects within 2s and may be idle for %s', (method, path, idle) => {
+  const [other, pages] = httpsRules();
+  const isPage = pages.match.methods.includes(method) && !new RegExp(pages.match.exprs[0].value).test(path);
+  expect((isPage ? pages : other).timeout).toEqual({ connect: '2s', send: idle, read: idle });
+});
+
+test('every rule of the HTTPS route restricts its clients', () => {
+  const restricted = {
+    match: { hosts: ['console.example'] },
+    plugins: [{ config: { whitelist: ['127.0.0.1/32', '192.0.2.0/24'] } }, { name: 'redirect' }],
+  };
+  expect(httpsRules()).toMatchObject([restricted, restricted]);
+  expect(rainbondSecrets(httpsTarget)).toContainEqual({
     id: 'console-key',
     scope: 'credential',
     credential: 'tls',
@@ -92,15 +111,16 @@ async function gateway(status: number, { pem, privateKey } = planned): Promise<s
 }
 
 test.each([
-  ['as planned', 200, 403, planned, 0, 'outside the admin networks are denied access'],
+  ['as planned', 200, 403, planned, 0, 'responds to an allowed client'],
   ['with an earlier certificate', 200, 403, testCertificate(), 1, "doesn't present the plan's certificate"],
-  ['without the route', 404, 403, planned, 1, 'returned 404'],
-  ['open to everyone', 200, 200, planned, 1, 'returned 200 to a client outside'],
-])('the HTTPS check of a gateway %s', async (_title, inside, outside, shown, code, says) => {
+  ['without the route', 404, 404, planned, 1, 'returned 404'],
+  ['without a console', 503, 403, planned, 1, 'returned 503'],
+  ['open to the hosts', 200, 200, planned, 1, 'returned 200 to this host'],
+])('the HTTPS check of a gateway %s', async (_title, loopback, entry, shown, code, says) => {
   const parameters = {
     domain: 'console.example',
-    entry: await gateway(inside, shown),
-    refused_at: await gateway(outside),
+    entry: await gateway(entry, shown),
+    admitted_at: await gateway(loopback),
   };
   const script = `set -Eeuo pipefail
 kubectl() { echo ${btoa(planned.pem)}; }
