@@ -57,6 +57,8 @@ func (o *operator) path(collection string) string {
 	switch collection {
 	case "deployments", "daemonsets", "statefulsets":
 		group = apps
+	case "apisixroutes":
+		group = apisix
 	case "jobs":
 		group = batch
 	case "rbdcomponents", "rainbondclusters":

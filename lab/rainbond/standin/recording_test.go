@@ -27,7 +27,7 @@ func made(t *testing.T) map[string]object {
 	os.WriteFile(filepath.Join(account, "token"), nil, 0o600)
 	nodes := []any{object{"name": "node-1", "internalIP": "10.0.0.11"}}
 	o := &operator{k: &kube{api.URL, account, api.Client()}, ns: "rbd-system", series: "6", applied: map[string]appliedAt{},
-		cluster: object{"spec": object{"nodesForGateway": nodes, "nodesForChaos": nodes}}}
+		cluster: object{"spec": object{"installVersion": "v6.9.3-release", "nodesForGateway": nodes, "nodesForChaos": nodes}}}
 	for name, p := range parts["6"] {
 		if name == "rbd-db" { // the recording has an external database
 			continue

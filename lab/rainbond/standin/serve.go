@@ -52,7 +52,7 @@ func runComponent(name string, flags []string) {
 	case "rbd-hub":
 		runRegistry()
 	case "ingress-apisix":
-		serve(name, 7080, 12379) // 12379: APISIX' configuration, without a login
+		runController()
 	case "rbd-mq":
 		runQueue()
 	case "rbd-chaos":

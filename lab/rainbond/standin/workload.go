@@ -102,8 +102,17 @@ func (o *operator) build(c object, name string, p part) error {
 		for _, one := range s.ports {
 			ports = append(ports, object{"name": one.name, "port": one.port, "targetPort": one.target, "protocol": "TCP"})
 		}
-		if err := o.ensure("services", object{"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": object{"selector": labels, "ports": ports}}); err != nil {
+		spec := object{"selector": labels, "ports": ports}
+		if o.series == "6" && s.name == "rbd-hub" {
+			spec["sessionAffinity"], spec["sessionAffinityConfig"] = "ClientIP", object{"clientIP": object{"timeoutSeconds": 600}}
+		}
+		if err := o.ensure("services", object{"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": spec}); err != nil {
 			return err
+		}
+		if o.series == "6" {
+			if err := o.route(c, s); err != nil {
+				return err
+			}
 		}
 	}
 	spec := object{"selector": object{"matchLabels": labels}, "template": object{
@@ -115,6 +124,9 @@ func (o *operator) build(c object, name string, p part) error {
 		if p.gateway { // one on each gateway, whatever the component says
 			spec["replicas"] = len(items(o.cluster, "spec", "nodesForGateway"))
 			spec["strategy"] = object{"type": "RollingUpdate", "rollingUpdate": object{"maxSurge": 0, "maxUnavailable": 1}}
+			if str(o.cluster, "spec", "installVersion") == "v6.9.3-release" {
+				spec["strategy"] = object{"type": "Recreate"}
+			}
 		}
 	case "StatefulSet":
 		spec["replicas"], spec["serviceName"] = replicas, name
@@ -163,6 +175,10 @@ func (o *operator) pod(c object, name string, p part) object {
 	if name == "rbd-app-ui" {
 		volumes = append(volumes, object{"name": "ssl", "secret": object{"secretName": "rbd-api-client-cert"}})
 		mounts = append(mounts, object{"name": "ssl", "mountPath": "/app/region/ssl"})
+	}
+	if p.gateway && o.series == "6" {
+		volumes = append(volumes, object{"name": "apisix-config-yaml-configmap", "configMap": object{"name": "apisix-gw-config.yaml"}})
+		mounts = append(mounts, object{"name": "apisix-config-yaml-configmap", "mountPath": gatewayConfigFile, "subPath": "config.yaml"})
 	}
 
 	images := strings.Split(str(c, "spec", "image"), "@")
