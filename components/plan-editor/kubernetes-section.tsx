@@ -69,6 +69,19 @@ export function KubernetesSection() {
       </TwoFields>
       {existing && <Quiet>{t('asItIs')}</Quiet>}
       <KubernetesSwitches />
+      {!existing && (
+        <PlanNumber
+          mono
+          path="kubernetes.applicationFailoverSeconds"
+          label={t('applicationFailover.label')}
+          hint={t('applicationFailover.hint')}
+          min={0}
+          max={3600}
+          value={kubernetes.applicationFailoverSeconds}
+          onChange={(applicationFailoverSeconds) => set({ applicationFailoverSeconds }, 'applicationFailoverSeconds')}
+          onClear={() => set({ applicationFailoverSeconds: undefined }, 'applicationFailoverSeconds')}
+        />
+      )}
       {isKubeadmCluster(plan) && <Overrides existing={existing} />}
       {fetched.length > 0 && <ComponentFields components={fetched} />}
     </>

@@ -55,7 +55,7 @@ async function podsOf(node: string, namespace: string, selector: string) {
   });
 }
 
-/** Replicas are on several hosts, leave a lost one early and have a budget that lets exactly one go. A user's pod keeps its 300 s. */
+/** Replicas are on several hosts, leave a lost one early and have a budget that lets exactly one go. A user's pod gets the plan's time. */
 export async function expectSpreadAndBudgets(rainbond: boolean, node = 'node1'): Promise<void> {
   const components = rainbond ? ['rainbond-operator', 'rbd-api', 'rbd-worker', 'rbd-hub', 'rbd-app-ui'] : [];
   const workloads = [
@@ -72,5 +72,5 @@ export async function expectSpreadAndBudgets(rainbond: boolean, node = 'node1'):
     expect(new Set(pods.map(({ seconds }) => seconds)), `toleration of ${name}`).toEqual(new Set(['3']));
   }
   const own = `run mine --image=none --labels=name=rbd-mq --dry-run=server -o 'jsonpath={.spec.tolerations[*].tolerationSeconds}'`;
-  expect(await lab.kubectl(node, own)).toBe('300 300');
+  expect(await lab.kubectl(node, own)).toBe('300 5');
 }

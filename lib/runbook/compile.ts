@@ -12,6 +12,7 @@ import { type Context, contextOf, type Target } from './context';
 import { preparingSteps } from './data-folder/steps';
 import { withDownloads } from './downloads';
 import { existingTarget } from './existing-target';
+import { applicationFailover } from './kubernetes/application-failover';
 import { clock } from './kubernetes/clock';
 import { withSnapshot } from './kubernetes/etcd-snapshot';
 import { failoverPolicy } from './kubernetes/failover-policy';
@@ -65,6 +66,7 @@ function clusterSteps(
     ...context.hosts.map((host) => verifyApi(context, host)),
     verifyNetwork(context, network.probeImage),
     ...failoverPolicy(context),
+    ...applicationFailover(context),
     ...spreadDns(context),
     ...metricsServer(context),
     ...entries.flatMap((entry) => entry.verify(context, [stepId('verify-nodes', context.first)])),

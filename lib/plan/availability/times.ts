@@ -1,6 +1,6 @@
 import { parseAllDocuments } from 'yaml';
 import { rainbondOf } from '@/lib/modules/of-plan';
-import { evictsEarly, fastFailover, tunesControlPlane } from '../kubernetes/failover';
+import { applicationFailoverSeconds, evictsEarly, fastFailover, tunesControlPlane } from '../kubernetes/failover';
 import type { Plan } from '../schema';
 import type { Seconds } from './requirement';
 
@@ -21,10 +21,7 @@ export type Times = {
    * default, 40 s before Kubernetes 1.32.
    */
   notReadySeconds: number;
-  /**
-   * Until its pods are replaced on others, their start not counted: the above and `default-unreachable-toleration-seconds`
-   * of the API server, 300 s by default.
-   */
+  /** Until its application pods are evicted: the above and their toleration. */
   evictionSeconds: number;
 };
 
@@ -35,8 +32,16 @@ export function timesOf(plan: Plan): Times {
   const notReadySeconds =
     durationSeconds(extraArg(kubeadm, 'controllerManager', 'node-monitor-grace-period')) ??
     (tunesControlPlane(plan) ? fastFailover.graceSeconds : minor < 32 ? 40 : 50);
-  const toleration = Number(extraArg(kubeadm, 'apiServer', 'default-unreachable-toleration-seconds') ?? 300);
-  return { notReadySeconds, evictionSeconds: notReadySeconds + (Number.isFinite(toleration) ? toleration : 300) };
+  const toleration = applicationFailoverSeconds(plan) ?? defaultTolerationSeconds(plan);
+  return { notReadySeconds, evictionSeconds: notReadySeconds + toleration };
+}
+
+/** What the API server gives a pod that has no toleration for an unreachable node. */
+export function defaultTolerationSeconds({ kubernetes }: Plan): number {
+  const seconds = Number(
+    extraArg(kubernetes.overrides.kubeadm, 'apiServer', 'default-unreachable-toleration-seconds') ?? 300,
+  );
+  return Number.isInteger(seconds) ? seconds : 300;
 }
 
 /**
@@ -45,9 +50,13 @@ export function timesOf(plan: Plan): Times {
  * @param early fast failover gives this pod its short toleration
  */
 export function replacedAfter(plan: Plan, early = true): Seconds {
-  const { notReadySeconds, evictionSeconds } = timesOf(plan);
   const shortened = early && evictsEarly(plan) && rainbondOf(plan).failover !== undefined;
-  const from = shortened ? notReadySeconds + fastFailover.tolerationSeconds : evictionSeconds;
+  const toleration = shortened ? fastFailover.tolerationSeconds : defaultTolerationSeconds(plan);
+  return readyAfter(plan, timesOf(plan).notReadySeconds + toleration);
+}
+
+/** Until the replacement of a pod that is evicted after `from` seconds is Ready. The slowest case includes a leader election. */
+export function readyAfter(plan: Plan, from: number): Seconds {
   const monitorSeconds =
     durationSeconds(extraArg(plan.kubernetes.overrides.kubeadm, 'controllerManager', 'node-monitor-period')) ??
     (tunesControlPlane(plan) ? fastFailover.monitorSeconds : 5);

@@ -1,6 +1,7 @@
 import { describe } from 'vitest';
 import { testFix } from '@/lib/plan/fixes/testing';
 import {
+  planApplicationFailover,
   planKubernetesCni,
   planKubernetesSwitch,
   planKubernetesVersion,
@@ -287,6 +288,26 @@ describe('plan.kubernetes.switch', () => {
           { severity: 'info', path: 'kubernetes.encryptSecrets', values: { problem: 'encryptSecrets' }, fix },
           { severity: 'warn', path: 'kubernetes.fastFailover', values: { problem: 'fastFailover' }, fix },
         ],
+      },
+    ],
+  });
+});
+
+describe('plan.kubernetes.failover', () => {
+  const older = { version: 'v1.35.2', applicationFailoverSeconds: 0, fastFailover: false };
+  testRule(planApplicationFailover, {
+    accepted: [
+      { title: 'a new plan' },
+      {
+        title: 'fast failover enables the feature gate',
+        plan: ({ kubernetes }) => Object.assign(kubernetes, older, { fastFailover: true }),
+      },
+    ],
+    rejected: [
+      {
+        title: 'the API servers have no admission policies',
+        plan: ({ kubernetes }) => Object.assign(kubernetes, older),
+        findings: [{ severity: 'warn', path: 'kubernetes.applicationFailoverSeconds', values: { version: 'v1.35.2' } }],
       },
     ],
   });

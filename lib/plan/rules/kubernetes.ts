@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { distributionOf, firstNetwork, installsNetwork, onExistingCluster } from '@/lib/modules/of-plan';
 import { fix } from '@/lib/plan/fixes/fix';
+import { hasMutatingPolicies, minorOf } from '@/lib/plan/kubernetes/failover';
 import { kubernetesSwitches, switchesOf } from '@/lib/plan/kubernetes/new-kubernetes';
 import { bundleVersions } from '@/lib/plan/releases/bundle-versions';
 import {
@@ -96,4 +97,12 @@ export const planKubernetesSwitch = rule('plan.kubernetes.switch', 'kubernetes',
     })),
 );
 
-export default [planKubernetesVersion, planKubernetesCni, planKubernetesSwitch];
+export const planApplicationFailover = rule('plan.kubernetes.failover', 'kubernetes', ({ plan }) => {
+  const { applicationFailoverSeconds, version } = plan.kubernetes;
+  if (applicationFailoverSeconds === undefined || onExistingCluster(plan) || hasMutatingPolicies(plan)) return [];
+  // Another rule reports a version that can't be read.
+  if (minorOf(plan) === 0) return [];
+  return [{ severity: 'warn', path: 'kubernetes.applicationFailoverSeconds', values: { version } }];
+});
+
+export default [planKubernetesVersion, planKubernetesCni, planKubernetesSwitch, planApplicationFailover];

@@ -1,5 +1,5 @@
 import { rainbondOf } from '@/lib/modules/of-plan';
-import { evictsEarly, fastFailover, minorOf, policyApiVersion } from '@/lib/plan/kubernetes/failover';
+import { evictsEarly, fastFailover } from '@/lib/plan/kubernetes/failover';
 import type { Plan } from '@/lib/plan/schema';
 import { scriptFile } from '@/lib/text/script-file';
 import { applied } from '../applied';
@@ -9,6 +9,7 @@ import type { Document } from '../overridden-file';
 import { namespace } from '../rainbond/names';
 import type { Step } from '../runbook';
 import { step } from '../step';
+import { podPolicy } from './pod-policy';
 
 const name = 'slipway-failover';
 const key = 'node.kubernetes.io/unreachable';
@@ -31,40 +32,17 @@ const selects = ({ namespace, label, values }: Pods) =>
 
 /** Of a pod's tolerations for a taint the first counts. RbdComponent has no field for them, and the operator undoes edits of its Deployments. */
 function policy(plan: Plan): Document[] {
-  const apiVersion = policyApiVersion(plan);
-  // A write in each minor stores the objects in its API version, before an older one is removed.
-  const metadata = { name, annotations: { 'slipway.io/kubernetes': `1.${minorOf(plan)}` } };
   const pods = platformPods(plan);
-  const namespaces = { key: 'kubernetes.io/metadata.name', operator: 'In', values: pods.map((each) => each.namespace) };
   const toleration = `Object.spec.tolerations{key: '${key}', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: ${seconds}}`;
-  return [
-    {
-      ...{ apiVersion, kind: 'MutatingAdmissionPolicy', metadata },
-      spec: {
-        // A pod that fails over slowly is better than none.
-        failurePolicy: 'Ignore',
-        reinvocationPolicy: 'Never',
-        matchConstraints: {
-          namespaceSelector: { matchExpressions: [namespaces] },
-          resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
-        },
-        matchConditions: [
-          { name: 'platform-pod', expression: pods.map(selects).join(' || ') },
-          {
-            name: 'evicted-from-a-lost-node',
-            expression: `object.spec.?tolerations.orValue([]).exists(t, t.?key.orValue('') == '${key}' && has(t.tolerationSeconds))`,
-          },
-        ],
-        mutations: [
-          {
-            patchType: 'JSONPatch',
-            jsonPatch: { expression: `[JSONPatch{op: 'add', path: '/spec/tolerations/0', value: ${toleration}}]` },
-          },
-        ],
-      },
+  return podPolicy(plan, {
+    name,
+    namespaces: { operator: 'In', values: pods.map((each) => each.namespace) },
+    conditions: {
+      'platform-pod': pods.map(selects).join(' || '),
+      'evicted-from-a-lost-node': `object.spec.?tolerations.orValue([]).exists(t, t.?key.orValue('') == '${key}' && has(t.tolerationSeconds))`,
     },
-    { apiVersion, kind: 'MutatingAdmissionPolicyBinding', metadata, spec: { policyName: name } },
-  ];
+    patch: `[JSONPatch{op: 'add', path: '/spec/tolerations/0', value: ${toleration}}]`,
+  });
 }
 
 /** Platform pods leave a lost host within seconds instead of five minutes. Those that run already get the toleration in place. */

@@ -10,4 +10,4 @@ entry:
 storage: {kind: longhorn, productionSettings: true}
 database: {kind: mysql-group}
 rainbond: {kind: 6.x, applicationVolumes: true, sizeClaims: true, replicas: 3, domainSuffix: apps.corp.example}
-kubernetes: {encryptSecrets: true, auditLog: true, fastFailover: true, metricsServer: true}
+kubernetes: {encryptSecrets: true, auditLog: true, fastFailover: true, applicationFailoverSeconds: 5, metricsServer: true}

@@ -1,0 +1,36 @@
+import { minorOf, policyApiVersion } from '@/lib/plan/kubernetes/failover';
+import type { Plan } from '@/lib/plan/schema';
+import type { Document } from '../overridden-file';
+
+type PodPolicy = {
+  name: string;
+  namespaces: { operator: 'In' | 'NotIn'; values: string[] };
+  /** CEL expressions by name. A pod must match all of them. */
+  conditions: Record<string, string>;
+  /** A CEL expression for a list of JSON patches. */
+  patch: string;
+};
+
+/** A MutatingAdmissionPolicy that changes the tolerations of new pods, and its binding. */
+export function podPolicy(plan: Plan, { name, namespaces, conditions, patch }: PodPolicy): Document[] {
+  const apiVersion = policyApiVersion(plan);
+  // A write in each minor stores the objects in its API version, before an older one is removed.
+  const metadata = { name, annotations: { 'slipway.io/kubernetes': `1.${minorOf(plan)}` } };
+  return [
+    {
+      ...{ apiVersion, kind: 'MutatingAdmissionPolicy', metadata },
+      spec: {
+        // A pod that fails over slowly is better than none.
+        failurePolicy: 'Ignore',
+        reinvocationPolicy: 'Never',
+        matchConstraints: {
+          namespaceSelector: { matchExpressions: [{ key: 'kubernetes.io/metadata.name', ...namespaces }] },
+          resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
+        },
+        matchConditions: Object.entries(conditions).map(([name, expression]) => ({ name, expression })),
+        mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression: patch } }],
+      },
+    },
+    { apiVersion, kind: 'MutatingAdmissionPolicyBinding', metadata, spec: { policyName: name } },
+  ];
+}
