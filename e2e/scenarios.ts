@@ -40,8 +40,8 @@ export const scenarios: Scenario[] = [
     about: 'the first template online, an application with data, one host killed under writes',
     command: spec('smoke'),
     minutes: 12,
-    golden: ['rainbond-three-hosts'],
-    paths: ['e2e/smoke/**', 'lab/rainbond/**', 'lib/runbook/rainbond/**', ...operation('install')],
+    golden: ['rainbond-three-hosts', 'confirm-host-off'],
+    paths: ['e2e/smoke/**', 'lab/rainbond/**', 'lib/runbook/rainbond/**', ...operation('install', 'confirm-host-off')],
   },
   {
     name: 'drill',

@@ -59,8 +59,10 @@ export function HostsTab({ planId, installed, facts, offered, replacing, startPr
       );
     // A lost host is removed first, to restore the quorum's margin; a running one serves until its successor has joined.
     const gone = lost.includes(name);
+    const unreachable = view?.nodes.some((node) => node.name === name && node.ready === 'unknown');
     return (
       <>
+        {unreachable && link('confirmOff', 'confirm-host-off', { host: name })}
         {!gone && link('restart', 'restart-hosts', { only: name })}
         {gone
           ? link('replace', 'remove-host', { host: name, gone: 'yes' })
@@ -104,7 +106,8 @@ export function HostsTab({ planId, installed, facts, offered, replacing, startPr
           </Button>
         )}
         {offered
-          .filter((name) => !destroys(name))
+          // Only the row of an unreachable host offers the confirmation.
+          .filter((name) => !destroys(name) && name !== 'confirm-host-off')
           .toReversed()
           .map((name) => (
             <OperationButton key={name} {...{ planId, name }} />

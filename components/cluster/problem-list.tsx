@@ -72,7 +72,7 @@ export function ProblemList(props: ProblemListProps) {
       !detailed.includes(kind) &&
       capability?.detail.key !== 'mysqlNoMajority' &&
       !(kind === 'run-failed' && values.number === installed.number) &&
-      !(kind === 'host-down' && values.reason === 'silent' && guided.includes(String(values.host))),
+      !(kind === 'host-down' && values.reason === 'silent' && !values.stuck && guided.includes(String(values.host))),
   );
   const those = (severity: Problem['severity']) =>
     plain

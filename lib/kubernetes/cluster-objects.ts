@@ -1,6 +1,7 @@
 import type { V1Node, V1PersistentVolumeClaim, V1Pod, V1StorageClass } from '@kubernetes/client-node';
 import { nodeReady, podReady } from './cluster-state';
 import type { ClaimReading, NodeReading, ObjectsReading } from './objects-reading';
+import { controllerKind, isReleased } from './out-of-service';
 import { amount, podRequests, type Requests } from './pod-requests';
 
 /** What is kept of a pod: a big cluster has thousands. */
@@ -11,6 +12,8 @@ type PodSeen = Requests & {
   scheduler: boolean;
   mysql: boolean;
   longhorn: boolean;
+  /** `namespace/name`, if it is a StatefulSet pod that the out-of-service taint would release. */
+  stateful: string | null;
   /** `namespace/name` of each. */
   claims: string[];
 };
@@ -63,9 +66,11 @@ export class ClusterObjects {
     const withClaims = pods.filter(({ claims }) => claims.length > 0);
     const schedulers = pods.filter(({ scheduler }) => scheduler);
     const count = (of: PodSeen[]) => ({ ready: of.filter(({ ready }) => ready).length, of: of.length });
+    const isMovable = ({ claims }: PodSeen) =>
+      claims.every((key) => this.#claims.get(key)?.storageClass !== 'local-path');
     return {
       nodes: [...this.#nodes.values()]
-        .map((node) => nodeReading(node, on.get(node.metadata?.name ?? '') ?? []))
+        .map((node) => nodeReading(node, on.get(node.metadata?.name ?? '') ?? [], isMovable))
         .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
       claims: [...this.#claims].map(([key, claim]) => ({ ...claim, wanted: wanted.has(key) })),
       classes: [...this.#classes.values()],
@@ -91,6 +96,7 @@ function podSeen(pod: V1Pod): PodSeen {
     scheduler: metadata?.namespace === 'kube-system' && metadata.labels?.component === 'kube-scheduler',
     mysql: metadata?.namespace === 'slipway-database' && metadata.labels?.app === 'mysql',
     longhorn: metadata?.namespace === 'longhorn-system' && metadata.labels?.app === 'longhorn-manager',
+    stateful: controllerKind(pod) === 'StatefulSet' && isReleased(pod) ? keyOf(pod) : null,
     claims: claims.map((name) => `${metadata?.namespace ?? ''}/${name}`),
   };
 }
@@ -106,7 +112,7 @@ function claimSeen({ metadata, spec, status }: V1PersistentVolumeClaim): Omit<Cl
   };
 }
 
-function nodeReading(node: V1Node, pods: PodSeen[]): NodeReading {
+function nodeReading(node: V1Node, pods: PodSeen[], isMovable: (pod: PodSeen) => boolean): NodeReading {
   const { metadata, spec, status } = node;
   const allocatable = status?.allocatable ?? {};
   const sum = (what: keyof Requests) => pods.reduce((total, pod) => total + pod[what], 0);
@@ -114,6 +120,13 @@ function nodeReading(node: V1Node, pods: PodSeen[]): NodeReading {
   const forbids = (spec?.taints ?? []).some(
     ({ key, effect }) => effect !== 'PreferNoSchedule' && !key.startsWith('node.kubernetes.io/'),
   );
+  const stuckPods =
+    nodeReady(node) === 'unknown'
+      ? pods
+          .filter(isMovable)
+          .flatMap(({ stateful }) => stateful ?? [])
+          .sort()
+      : [];
   return {
     name: metadata?.name ?? '',
     address: status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
@@ -124,6 +137,7 @@ function nodeReading(node: V1Node, pods: PodSeen[]): NodeReading {
     cpu: { asked: sum('cpu'), of: amount(allocatable.cpu) },
     memory: { asked: sum('memory'), of: amount(allocatable.memory) },
     pods: pods.length,
+    ...(stuckPods.length > 0 && { stuckPods }),
     pressures: (status?.conditions ?? [])
       .filter((condition) => condition.type.endsWith('Pressure') && condition.status === 'True')
       .map(({ type }) => type),

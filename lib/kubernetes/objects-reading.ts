@@ -13,6 +13,8 @@ export type NodeReading = {
   pods: number;
   /** Conditions that are True beside Ready: MemoryPressure, DiskPressure, PIDPressure. */
   pressures: string[];
+  /** Only while it is unreachable: `namespace/name` of the StatefulSet pods that the out-of-service taint would let move. */
+  stuckPods?: string[];
 };
 
 export type ClaimReading = {

@@ -2,6 +2,7 @@ import { prepareJoin } from './add-hosts/prepare';
 import { prepareBackup } from './back-up-etcd/prepare';
 import { prepareMysqlBackup } from './back-up-mysql/prepare';
 import { preparePlatformBackup } from './back-up-platform/prepare';
+import { prepareHostOff } from './confirm-host-off/prepare';
 import { prepareDefragmentation } from './defragment-etcd/prepare';
 import { prepareDrill } from './drill/prepare';
 import { prepareVolumeFinish } from './finish-volume-restore/prepare';
@@ -48,6 +49,7 @@ const prepares: Record<OperationName, Prepare<never>> = {
   'switch-mysql': prepareSwitch,
   'switch-nfs': prepareNfsSwitch,
   'add-hosts': prepareJoin,
+  'confirm-host-off': prepareHostOff,
   'remove-host': prepareRemoval,
   'upgrade-kubernetes': prepareUpgrade,
   'upgrade-rainbond': prepareRainbondUpgrade,

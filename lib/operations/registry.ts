@@ -2,6 +2,7 @@ import { addHosts } from './add-hosts/operation';
 import { backUpEtcd } from './back-up-etcd/operation';
 import { backUpMysql } from './back-up-mysql/operation';
 import { backUpPlatform } from './back-up-platform/operation';
+import { confirmHostOff } from './confirm-host-off/operation';
 import { defragmentEtcd } from './defragment-etcd/operation';
 import { drill } from './drill/operation';
 import { finishVolumeRestore } from './finish-volume-restore/operation';
@@ -45,6 +46,7 @@ const all = {
   'switch-mysql': switchMysql,
   'switch-nfs': switchNfs,
   'add-hosts': addHosts,
+  'confirm-host-off': confirmHostOff,
   'remove-host': removeHost,
   'upgrade-kubernetes': upgradeKubernetes,
   'upgrade-rainbond': upgradeRainbond,

@@ -3,6 +3,7 @@ import type { CapabilityNow } from '../view';
 import { openCluster, type ProblemAction } from './problem';
 
 type Repair =
+  | 'confirm-host-off'
   | 'defragment-etcd'
   | 'recover-mysql'
   | 'remove-host'

@@ -21,7 +21,7 @@ export type DescribedProblem = { title: string; cause: string; action: { label: 
 
 /** A problem in the reader's language. */
 export function describeProblem(t: Translator, { kind, values, capability, action }: Problem): DescribedProblem {
-  const all: Values = { ...values };
+  const all: Values = { stuck: 0, ...values };
   const own = ownProblems.find((each) => each === values.found);
   if (own) all.found = textOf(t, `cluster.problems.${own}`);
   if (capability) {

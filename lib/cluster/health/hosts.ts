@@ -17,7 +17,9 @@ export function hostProblems(cluster: Cluster, view: ClusterView): Findings {
   const problems = [...names].flatMap((host): Problem[] => {
     const node = nodes.find(({ name }) => name === host);
     const unreached = view.unreached.find((each) => each.host === host);
-    const down = (reason: Reason, holdSeconds: number) => [hostDown(cluster, host, reason, holdSeconds)];
+    const down = (reason: Reason, holdSeconds: number) => [
+      hostDown(cluster, host, reason, holdSeconds, node?.stuckPods),
+    ];
     // Kubernetes has already waited for the node's grace period.
     if (node?.ready === 'not-ready') return down('notReady', 15);
     if (node?.ready === 'unknown') return down(unreached ? 'silent' : 'kubelet', 15);
@@ -47,7 +49,9 @@ export function hostProblems(cluster: Cluster, view: ClusterView): Findings {
   };
 }
 
-function hostDown(cluster: Cluster, host: string, reason: Reason, holdSeconds: number): Problem {
+const mostPods = 5;
+
+function hostDown(cluster: Cluster, host: string, reason: Reason, holdSeconds: number, stuck: string[] = []): Problem {
   const actions = {
     silent: () => operationAction(cluster, 'replace-host', 'remove-host', { host, gone: 'yes' }),
     kubelet: () => operationAction(cluster, 'restart-host', 'restart-hosts', { only: host }),
@@ -55,9 +59,14 @@ function hostDown(cluster: Cluster, host: string, reason: Reason, holdSeconds: n
     absent: () => ({ name: 'install', href: `/plans/${cluster.planId}/review` }) as const,
   };
   const planned = cluster.plan.hosts.some(({ name }) => name === host);
+  const release =
+    planned && reason === 'silent' && stuck.length > 0
+      ? operationAction(cluster, 'confirm-host-off', 'confirm-host-off', { host })
+      : null;
+  const pods = [...stuck.slice(0, mostPods), ...(stuck.length > mostPods ? ['…'] : [])].join(', ');
   return {
     ...{ id: `host/${host}`, topic: availability, kind: 'host-down', severity: 'critical', holdSeconds },
-    values: { host, reason },
-    action: (planned ? actions[reason]() : null) ?? openCluster(cluster.planId),
+    values: { host, reason, ...(release && { stuck: stuck.length, pods }) },
+    action: release ?? (planned ? actions[reason]() : null) ?? openCluster(cluster.planId),
   };
 }

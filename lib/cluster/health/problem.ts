@@ -24,6 +24,7 @@ export type ProblemKind = (typeof problemKinds)[number];
 const actionNames = [
   'cluster',
   'credentials',
+  'confirm-host-off',
   'replace-host',
   'restart-host',
   'restore-etcd',

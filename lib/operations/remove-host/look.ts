@@ -5,6 +5,7 @@ import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
 import { nodeReady, podReady } from '@/lib/kubernetes/cluster-state';
 import { expressionHolds, selects } from '@/lib/kubernetes/label-selector';
+import { controllerKind } from '@/lib/kubernetes/out-of-service';
 import { amount, podRequests, type Requests } from '@/lib/kubernetes/pod-requests';
 import { distributionOf } from '@/lib/modules/of-plan';
 import { etcdHostsOf } from '@/lib/plan/kubernetes/etcd-layout';
@@ -95,8 +96,6 @@ async function votesOf(plan: Plan): Promise<Look['etcd']> {
 
 const nameOf = ({ metadata }: V1Pod): string => `${metadata?.namespace}/${metadata?.name}`;
 const ended = ({ status }: V1Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
-const makerOf = ({ metadata }: V1Pod): string =>
-  metadata?.ownerReferences?.find(({ controller }) => controller)?.kind ?? '';
 
 /** @throws KubernetesApiError */
 export async function lookAt(api: Pick<ApiClient, 'get' | 'list'>, host: string): Promise<Look> {
@@ -112,13 +111,15 @@ export async function lookAt(api: Pick<ApiClient, 'get' | 'list'>, host: string)
     ({ metadata }) => metadata?.namespace === 'kube-system' && metadata.labels?.component === 'etcd',
   );
   // Pods of DaemonSets and static ones belong to the node.
-  const leaving = running.filter((pod) => pod.spec?.nodeName === host && !['DaemonSet', 'Node'].includes(makerOf(pod)));
+  const leaving = running.filter(
+    (pod) => pod.spec?.nodeName === host && !['DaemonSet', 'Node'].includes(controllerKind(pod)),
+  );
   return {
     nodes: Object.fromEntries(nodes.map((node) => [node.metadata?.name ?? '', nodeReady(node) === 'ready'])),
     etcd: Object.fromEntries(etcd.map((pod) => [pod.spec?.nodeName ?? '', podReady(pod)])),
     members: membersOf(running),
     alone: leaving
-      .filter((pod) => makerOf(pod) === '')
+      .filter((pod) => controllerKind(pod) === '')
       .map(nameOf)
       .toSorted(),
     held: leaving.flatMap((pod) => heldBy(pod, budgets)).toSorted((a, b) => (a.pod < b.pod ? -1 : 1)),
@@ -166,7 +167,7 @@ function heldBy(pod: V1Pod, budgets: V1PodDisruptionBudget[]): Held[] {
 }
 
 /** Volumes that can be used on this node alone. One that is gone already is known by its name. */
-function pinnedTo(host: string, nodes: V1Node[], volumes: V1PersistentVolume[]): PinnedVolume[] {
+export function pinnedTo(host: string, nodes: V1Node[], volumes: V1PersistentVolume[]): PinnedVolume[] {
   const labelsOf = (name: string) =>
     nodes.find(({ metadata }) => metadata?.name === name)?.metadata?.labels ?? { 'kubernetes.io/hostname': name };
   const others = nodes.flatMap(({ metadata }) => (metadata?.name && metadata.name !== host ? [metadata.name] : []));

@@ -16,6 +16,7 @@ if joined; then
 . lib/preflight/checks/state/leftover.iptables.fix.sh
 fi
 . lib/modules/entry/node-balancer/remove.sh
+. lib/operations/confirm-host-off/remove-service.sh
 . lib/runbook/site-firewall/close.sh
 . lib/runbook/kubernetes/lasting-settings.sh
 undo_lasting

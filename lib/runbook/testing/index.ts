@@ -6,6 +6,7 @@ import { compileJoin } from '@/lib/operations/add-hosts/compile';
 import { compileBackup } from '@/lib/operations/back-up-etcd/compile';
 import { compileMysqlBackup } from '@/lib/operations/back-up-mysql/compile';
 import { sampleBackupRunbook, sampleManifest } from '@/lib/operations/back-up-platform/testing/samples';
+import { compileHostOff } from '@/lib/operations/confirm-host-off/compile';
 import { compileDefragmentation } from '@/lib/operations/defragment-etcd/compile';
 import { compileDrill } from '@/lib/operations/drill/compile';
 import { compileVolumeFinish } from '@/lib/operations/finish-volume-restore/compile';
@@ -88,6 +89,10 @@ const onInstalled: Record<string, [string, (plan: Plan, host: PlanHost, facts: F
     (plan, host) => compileVolumeRestore(volumeOrder(plan, host), sampleManifest(plan)),
   ],
   'finish-volume-restore': ['rainbond-three-hosts', (plan, host) => compileVolumeFinish(volumeOrder(plan, host), true)],
+  'confirm-host-off': [
+    'rainbond-three-hosts',
+    (plan, host) => (plan.hosts[1] ? compileHostOff(plan, host, plan.hosts.slice(1), plan.hosts[1]) : null),
+  ],
   'defragment-etcd': ['three-hosts-debian', (plan, host) => compileDefragmentation(plan, host)],
   drill: ['rainbond-three-hosts', (plan, { name }, facts) => compileDrill(plan, facts, [name], 180)],
   fix: [

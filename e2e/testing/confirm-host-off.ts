@@ -1,0 +1,45 @@
+import type { Page } from '@playwright/test';
+import { expect } from './expect';
+import { lab } from './lab';
+import { startTyped } from './operations';
+import { endsWell } from './run-log';
+
+/** "Confirm that the host is off" in the browser. `plan` is the plan's address, and `other` a running control plane. */
+
+const button = 'Confirm that the host is off…';
+const taintOf = (host: string, other: string) =>
+  lab.kubectl(
+    other,
+    `get node ${host} -o 'jsonpath={.spec.taints[?(@.key=="node.kubernetes.io/out-of-service")].value}'`,
+  );
+
+export async function expectRefusedWhileRunning(page: Page, plan: string, host: string): Promise<void> {
+  await page.goto(`${plan}/operations/confirm-host-off?host=${host}`);
+  await expect(page.getByText(`${host} is still running: it answers Slipway`).first()).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: button, disabled: false })).toHaveCount(0);
+}
+
+type Confirmation = {
+  plan: string;
+  /** The cluster's name. */
+  name: string;
+  host: string;
+  other: string;
+  /** A StatefulSet pod that the review must name. */
+  pod: string;
+};
+
+/** For a host that was killed. Returns when its pods are released. */
+export async function confirmHostOff(page: Page, { plan, name, host, other, pod }: Confirmation): Promise<void> {
+  await page.goto(`${plan}/cluster/hosts`);
+  await page.getByRole('link', { name: `Confirm off… ${host}` }).click({ timeout: 180_000 });
+  await expect(page.getByText(/^These StatefulSet pods start on other hosts/)).toContainText(pod, { timeout: 90_000 });
+  await startTyped(page, button, name, `Confirm that ${host} is off`);
+  await endsWell(page, page.getByText('The host’s pods are released'));
+  expect(await taintOf(host, other)).toBe('slipway');
+}
+
+/** After the host was started again. It doesn't need Slipway. */
+export async function expectBackInService(host: string, other: string): Promise<void> {
+  await expect.poll(() => taintOf(host, other).catch(String), { timeout: 300_000 }).toBe('');
+}

@@ -1,0 +1,21 @@
+import type { V1Pod } from '@kubernetes/client-node';
+
+/** The taint for a non-graceful node shutdown. Kubernetes ignores its value, which tells Slipway's taint from an administrator's. */
+export const outOfService = {
+  key: 'node.kubernetes.io/out-of-service',
+  value: 'slipway',
+  effect: 'NoExecute',
+} as const;
+
+export const controllerKind = ({ metadata }: V1Pod): string =>
+  metadata?.ownerReferences?.find(({ controller }) => controller)?.kind ?? '';
+
+/** Whether the taint deletes this pod at once. A terminating pod is deleted even if it tolerates the taint. */
+export const isReleased = ({ metadata, spec }: V1Pod): boolean =>
+  Boolean(metadata?.deletionTimestamp) ||
+  !spec?.tolerations?.some(
+    ({ key, operator, value, effect }) =>
+      (!key || key === outOfService.key) &&
+      (!effect || effect === outOfService.effect) &&
+      (operator === 'Exists' || value === outOfService.value),
+  );

@@ -1,0 +1,97 @@
+import { outOfService } from '@/lib/kubernetes/out-of-service';
+import type { Plan, PlanHost } from '@/lib/plan/schema';
+import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
+import { file, filesInPlace, scriptHead, step } from '@/lib/runbook/step';
+import { scriptFile } from '@/lib/text/script-file';
+import { probeScript } from './probe';
+
+const phase = 'confirm-host-off';
+const unit = 'slipway-host-return.service';
+const script = (name: string) =>
+  scriptFile(`lib/operations/confirm-host-off/${name}.sh`, {
+    taint_key: outOfService.key,
+    taint_value: outOfService.value,
+  });
+
+/** Runs on the control planes, so that a host can return while Slipway is off. It stays installed, because an etcd restore can bring the taint back. */
+function returnService({ name }: PlanHost, needs: string[]): Step {
+  const path = '/etc/slipway/host-return.sh';
+  const loop = 'while :; do if untaint_returned; then sleep 30; else sleep 5; fi; done';
+  const files = [
+    file(path, '0644', `#!/bin/bash\n${scriptHead}${script('untaint')}\n${loop}\n`),
+    file(
+      `/etc/systemd/system/${unit}`,
+      '0644',
+      `[Unit]
+Description=Remove Slipway's out-of-service taint from nodes that have returned
+
+[Service]
+Environment=HOME=/root
+ExecStart=/bin/bash ${path}
+Restart=always
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+`,
+    ),
+  ];
+  return step({
+    action: 'host-return-service',
+    host: name,
+    phase,
+    needs,
+    files,
+    observe: `${filesInPlace(files)}\nsystemctl is-enabled --quiet ${unit} && systemctl is-active --quiet ${unit} || exit 1`,
+    act: `systemctl daemon-reload\nsystemctl enable --quiet ${unit}\nsystemctl restart ${unit}`,
+    verify: `systemctl is-active ${unit}`,
+    estimateSeconds: 2,
+  });
+}
+
+/**
+ * @param witnesses the other hosts that Slipway can reach
+ * @param runner a Ready control plane among them
+ */
+export function compileHostOff(plan: Plan, host: PlanHost, witnesses: PlanHost[], runner: PlanHost): Runbook {
+  const probe = probeScript(plan, host);
+  const ids = (steps: Step[]) => steps.map(({ id }) => id);
+  const checks = witnesses.map(({ name }) =>
+    step({
+      action: 'host-off-check',
+      host: name,
+      phase,
+      needs: [],
+      observe: 'exit 1',
+      act: "echo 'Checking whether the host answers'",
+      verify: `${probe}\nrequire_silence`,
+      estimateSeconds: 4,
+    }),
+  );
+  const services = witnesses
+    .filter(({ roles }) => roles.includes('control-plane'))
+    .map((each) => returnService(each, ids(checks)));
+  const functions = `${probe}\n${script('taint')}`;
+  const taint = step({
+    action: 'host-off-taint',
+    host: runner.name,
+    phase,
+    needs: ids(services),
+    observe: 'exit 1',
+    // Checks again, because a resumed run skips the steps that have succeeded.
+    act: `${functions}\nrequire_silence\ntaint_node`,
+    verify: `${functions}\nwait_for 180 'Kubernetes to release the StatefulSet pods' pods_released`,
+    deadlineSeconds: { verify: 300 },
+    estimateSeconds: 20,
+  });
+  return runbookSchema.parse({
+    formatVersion: 1,
+    kind: 'confirm-host-off',
+    plan: plan.name,
+    hosts: witnesses.map(({ name, address, roles }) => ({ name, address, roles })),
+    phases: [{ id: phase }],
+    secrets: [],
+    steps: [...checks, ...services, taint],
+    watch: null,
+  });
+}

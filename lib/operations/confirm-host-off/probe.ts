@@ -1,0 +1,60 @@
+import { HostError, type HostErrorCode } from '@/lib/hosts/error';
+import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { scriptHead } from '@/lib/runbook/step';
+import { scriptFile } from '@/lib/text/script-file';
+import { connectTo } from '../reached-host';
+
+const kubeletPort = 10250;
+
+/** bash: `answers` and `require_silence`, for another host to run. */
+export function probeScript(plan: Plan, host: PlanHost): string {
+  const internal = internalAddressOf(host);
+  // A loopback or shared address is a port forward, where a different machine would answer.
+  const forwarded =
+    /^(127\.|localhost$)/.test(host.address) ||
+    plan.hosts.some(({ name, address }) => name !== host.name && address === host.address);
+  const ssh = new Set(forwarded ? [internal] : [internal, host.address]);
+  return scriptFile('lib/operations/confirm-host-off/probe.sh', {
+    node: host.name,
+    node_address: internal,
+    endpoints: [...[...ssh].map((address) => `${address}/${host.ssh.port}`), `${internal}/${kubeletPort}`].join(' '),
+  });
+}
+
+/** `unchecked`: the attempt failed before it got to the host. */
+export type Probe = 'answers' | 'silent' | 'unchecked';
+
+const beforeConnecting: HostErrorCode[] = [
+  'name-not-found',
+  'credential-missing',
+  'credential-kind',
+  'key-unreadable',
+  'passphrase-wrong',
+  'forwarding-not-allowed',
+];
+
+/** A refused connection, a refused login and a changed host key all come from a running machine. */
+export async function probeFromSlipway(host: PlanHost): Promise<Probe> {
+  try {
+    (await connectTo(host)).close();
+    return 'answers';
+  } catch (error) {
+    if (!(error instanceof HostError)) throw error;
+    if (error.values.hop !== undefined || beforeConnecting.includes(error.code)) return 'unchecked';
+    return error.code === 'timeout' || error.code === 'unreachable' ? 'silent' : 'answers';
+  }
+}
+
+export async function probeFrom(witness: PlanHost, plan: Plan, host: PlanHost): Promise<Probe> {
+  try {
+    const connection = await connectTo(witness);
+    const { exitCode, stdout } = await connection
+      .run(`${scriptHead}${probeScript(plan, host)}\nanswers`, { deadlineMs: 20_000 })
+      .finally(() => connection.close());
+    if (stdout.trim() !== '') return 'answers';
+    return exitCode === 0 ? 'silent' : 'unchecked';
+  } catch (error) {
+    if (error instanceof HostError) return 'unchecked';
+    throw error;
+  }
+}

@@ -1,0 +1,53 @@
+import type { V1Pod } from '@kubernetes/client-node';
+import { controllerKind, isReleased } from '@/lib/kubernetes/out-of-service';
+import type { Said, Section } from '../prepared';
+
+type Review = {
+  host: string;
+  /** The pods on its node. */
+  pods: V1Pod[];
+  /** `namespace/name` of claims whose volume only this node can use. */
+  localClaims: string[];
+  /** Other hosts that could not probe it. */
+  unchecked: string[];
+};
+
+const fates = ['stateful', 'other', 'local', 'alone', 'tolerating'] as const;
+
+/** Null for pods that belong to the node or have finished. */
+function fateOf(pod: V1Pod, localClaims: string[]): (typeof fates)[number] | null {
+  const kind = controllerKind(pod);
+  if (['DaemonSet', 'Node'].includes(kind) || ['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')) return null;
+  if (!isReleased(pod)) return 'tolerating';
+  if (kind === '') return 'alone';
+  const claims = (pod.spec?.volumes ?? []).flatMap(
+    ({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [],
+  );
+  if (claims.some((claim) => localClaims.includes(`${pod.metadata?.namespace}/${claim}`))) return 'local';
+  return kind === 'StatefulSet' ? 'stateful' : 'other';
+}
+
+/** The risk, what happens to each pod, and the steps. */
+export function hostOffSections({ host, pods, localClaims, unchecked }: Review): Section[] {
+  const line = (text: string): Said => ({ text, values: { host } });
+  const listing = (text: string, names: string[]): Said[] =>
+    names.length > 0 ? [{ text, values: { host, names } }] : [];
+  const byFate = Map.groupBy(pods, (pod) => fateOf(pod, localClaims));
+  const listed = fates.flatMap((fate) =>
+    listing(
+      `pods.${fate}`,
+      (byFate.get(fate) ?? []).map(({ metadata }) => `${metadata?.namespace}/${metadata?.name}`).sort(),
+    ),
+  );
+  return [
+    {
+      title: line('section.risks'),
+      lines: [line('risk.partition'), line('risk.check'), ...listing('risk.unchecked', unchecked)],
+    },
+    {
+      title: line('section.pods'),
+      lines: [...(byFate.has('stateful') ? [] : [line('pods.none')]), ...listed, line('pods.system')],
+    },
+    { title: line('section.happens'), lines: ['what.check', 'what.taint', 'what.undo'].map(line), inOrder: true },
+  ];
+}
