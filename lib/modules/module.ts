@@ -204,8 +204,10 @@ export type RainbondTraits<C = Rainbond> = {
   applicationPorts?: { from: number; to: number };
   /** Absent: applications' pods need its components, so that no policy can keep them out. */
   privateNamespace?: PrivateNamespace;
-  /** Answers on a gateway's host while it can serve. */
-  gatewayHealth: string;
+  /** Its gateway is APISIX, to which Slipway adds timeouts, retries and a check route. */
+  apisix?: true;
+  /** For other gateways: a URL that answers on a gateway's host while it can serve. */
+  gatewayHealth?: string;
   /** Of Ingresses that its gateway takes; absent: it knows no classes. */
   ingressClass?: string;
   /** It keeps data in an etcd. */

@@ -116,23 +116,31 @@ describe('the check of a gateway', () => {
   // a curl that answers what the test says of each address
   const run = (golden: string, codes: Record<string, string>) => {
     const cases = Object.entries(codes).map(([url, code]) => `${url}) code=${code} ;;`);
-    const curl = `#!/bin/sh\nfor url; do :; done\ncode=000\ncase $url in ${cases.join(' ')} esac\nprintf %s "$code"\n[ "$code" = 200 ]\n`;
+    const curl = `#!/bin/sh\nfor url; do :; done\ncode=000\ncase $url in ${cases.join(' ')} esac\nprintf %s "$code"\n[ "$code" != 000 ] || exit 7\n`;
     writeFileSync(join(folder, 'curl'), curl, { mode: 0o755 });
     const script = join(folder, 'check.sh');
     writeFileSync(script, fileOf(golden, 'node-2', 'check-gateway.sh'));
-    return spawnSync('sh', [script], { env: { ...process.env, PATH: `${folder}:${process.env.PATH}` } }).status;
+    return spawnSync('bash', [script], { env: { ...process.env, PATH: `${folder}:${process.env.PATH}` } }).status;
   };
-  const own = 'http://localhost/';
-  const peer = 'http://10.0.0.13/';
+  const own = 'http://10.0.0.12/node-2';
+  const peer = 'http://10.0.0.13/node-3';
   const proxy = 'http://localhost:10256/healthz';
 
-  test('any answer of its own will do, but no 5xx', () => {
+  test('a stale gateway releases the virtual IP to a working one', () => {
+    expect(run('rainbond-6', { [own]: '409', [peer]: '204' })).toBe(1);
+  });
+  test('a shared virtual IP is not released to a host whose API server is down', () => {
+    const codes = { 'http://10.0.0.13/': '404', 'https://localhost:6443/readyz': '200' };
+    expect(run('shared-vip', codes)).toBe(0);
+    expect(run('shared-vip', { ...codes, 'https://10.0.0.13:6443/readyz': '200' })).toBe(1);
+  });
+  test('without the check route, any response is better than a server error', () => {
     expect(run('rainbond-6', { [own]: '404', [peer]: '404' })).toBe(0);
     expect(run('rainbond-6', { [own]: '502', [peer]: '404', [proxy]: '200' })).toBe(1);
   });
   test('one that is silent while another answers gives the address away', () => {
     expect(run('rainbond-6', { [peer]: '404', [proxy]: '200' })).toBe(1);
-    expect(run('shared-vip', { [peer]: '404' })).toBe(1);
+    expect(run('shared-vip', { 'http://10.0.0.13/': '404' })).toBe(1);
   });
   test('before any gateway runs, kube-proxy stands in; with the API on it, the API alone decides', () => {
     expect(run('rainbond-6', { [proxy]: '200' })).toBe(0);

@@ -1,3 +1,4 @@
+import { checkRoute } from '@/lib/plan/rainbond/gateway';
 import type { Target } from '@/lib/runbook/context';
 import { apiReady } from '@/lib/runbook/health';
 import { after } from '@/lib/runbook/milestones';
@@ -6,7 +7,7 @@ import { file, filesInPlace, step, stepId, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import type { EntryContext } from '../../module';
-import { lineOf, onExistingCluster } from '../../of-plan';
+import { onExistingCluster, rainbondOf } from '../../of-plan';
 import type { Vip } from './schema';
 import { apiCheck, patientCheck } from './vrrp';
 
@@ -63,44 +64,38 @@ export function instancesOf(context: Omit<EntryContext, 'first'>, host: Target):
   return instances;
 }
 
-/**
- * Whether applications can be reached through this host. One whose gateway is silent gives the address away only where another's
- * answers: before Rainbond runs, and while nothing of it does, the address stays somewhere. An answer of 5xx is none.
- *
- * @param alone what counts while no gateway answers at all
- */
-function gatewayCheck(own: string, peers: string[], alone: string): string {
-  return `#!/bin/sh
-answers() {
-  case $(curl -s -o /dev/null -m 1 -w '%{http_code}' "$1") in 000 | 5??) return 1 ;; esac
-}
-answers ${own} && exit 0
-${peers.map((address) => `answers http://${address}/ && exit 1`).join('\n')}
-# nobody serves applications yet
-${alone}
-`;
-}
-
-/** @param idle see patient-check.sh */
-const patient = (own: string, peers: string[], good: string, idle: string): string =>
-  `#!/bin/bash\n${scriptFile('lib/modules/entry/keepalived/patient-check.sh', { own, peers: peers.join(' '), patience: patientCheck.seconds, good, idle })}\n`;
+const checkScript = (name: string, parameters: Record<string, string | number>): string =>
+  `#!/bin/bash\n${scriptFile(`lib/modules/entry/keepalived/${name}.sh`, parameters)}\n`;
 
 function apiCheckOf({ plan, vipHolders }: EntryContext, host: Target): string {
   if (!plan.kubernetes.fastFailover) return check;
   const peers = vipHolders.filter((peer) => peer !== host).map(({ address }) => `https://${address}:6443/readyz`);
-  return patient('https://localhost:6443/readyz', peers, '200', '');
+  return checkScript('patient-check', {
+    own: 'https://localhost:6443/readyz',
+    peers: peers.join(' '),
+    patience: patientCheck.seconds,
+  });
 }
 
 function gatewayCheckOf({ plan, gateways, vip }: EntryContext, host: Target): string {
-  const own = plan.rainbond.kind === 'none' ? 'http://localhost/' : lineOf(plan.rainbond.kind).gatewayHealth;
-  const peers = gateways.filter((peer) => peer !== host).map(({ address }) => address);
+  const { apisix, gatewayHealth = 'http://localhost/' } = rainbondOf(plan);
+  // A host uses the same URL for itself as its peers do. If they disagreed about its state, all could release the address.
+  const urlOf = ({ address, name }: Target) => `http://${address}/${apisix ? name : ''}`;
   const shared = vip && plan.entry.api.kind === 'application-entry';
-  // Not every cluster has a kube-proxy: a cluster of another origin is not asked for it.
-  const proxy = shared || onExistingCluster(plan) ? null : 'http://localhost:10256/healthz';
-  const urls = peers.map((address) => `http://${address}/`);
-  return plan.kubernetes.fastFailover
-    ? patient(own, urls, '[1-4]??', proxy ?? 'any')
-    : gatewayCheck(own, peers, proxy ? `exec curl -sf -o /dev/null -m 2 ${proxy}` : 'exit 0');
+  return checkScript('gateway-check', {
+    own: apisix ? urlOf(host) : gatewayHealth,
+    peers: gateways
+      .filter((peer) => peer !== host)
+      .map(urlOf)
+      .join(' '),
+    route: apisix ? checkRoute.host : '',
+    current: checkRoute.current,
+    stale: checkRoute.stale,
+    patience: plan.kubernetes.fastFailover ? patientCheck.seconds : 1,
+    // An existing cluster may have no kube-proxy.
+    idle: shared || onExistingCluster(plan) ? '' : 'http://localhost:10256/healthz',
+    api_port: shared ? 6443 : '',
+  });
 }
 
 const scripts = {

@@ -1,18 +1,15 @@
 #!/bin/bash
-# Keepalived's check of this host's server. One that is gone gives the address away at once. One that is slow or unready keeps it for a while, and beyond
+# Keepalived's check of this host's API server. One that is gone gives the address away at once. One that is slow or unready keeps it for a while, and beyond
 # that for as long as no other host does better: each move resets every connection, which adds to the load that made it slow.
 : "${own?URL on this host}"
 : "${peers?the same on the other hosts that may hold the address, with blanks between; or empty}"
 : "${patience?seconds in which it has to answer well once}"
-: "${good?pattern of the HTTP status codes that count}"
-: "${idle?where it is normal that no host runs the server yet: the URL that counts then, or any; else empty}"
 
 # SECONDS URL: 0 for a good answer, 7 when nothing listens. Nothing is sent, so the certificate need not be checked.
 ask() {
   local code
   code=$(curl -sk --noproxy '*' -o /dev/null -m "$1" -w '%{http_code}' "$2") || return
-  # shellcheck disable=SC2053 # a pattern
-  [[ $code == $good ]]
+  [ "$code" = 200 ]
 }
 another_serves() {
   local peer
@@ -24,13 +21,7 @@ while [ "$SECONDS" -lt "$patience" ]; do
   ask $((patience - SECONDS > 1 ? patience - SECONDS : 1)) "$own"
   case $? in
     0) exit 0 ;;
-    7)
-      if [ -z "$idle" ] || another_serves; then exit 1; fi
-      [ "$idle" != any ] || exit 0
-      ask "$patience" "$idle"
-      # curl's 28 is a timeout: slow, not gone
-      case $? in 0 | 28) exit 0 ;; *) exit 1 ;; esac
-      ;;
+    7) exit 1 ;;
   esac
   sleep 1
 done

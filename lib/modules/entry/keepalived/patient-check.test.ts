@@ -23,23 +23,19 @@ afterAll(() => {
   server.close();
 });
 
-const url = (state: string) => (state === 'gone' ? urls.gone : state && urls.base + state);
+const url = (state: string) => (state === 'gone' ? urls.gone : urls.base + state);
 
 test.concurrent.each([
-  ['slow', 'ready', '', true],
-  ['hung', 'hung', '', true],
-  ['unready', 'unready', '', true],
-  ['hung', 'ready', '', false],
-  ['unready', 'ready', '', false],
-  ['gone', 'gone', '', false],
-  ['gone', 'ready', 'ready', false],
-  ['gone', 'gone', 'ready', true],
-  ['gone', 'gone', 'hung', true],
-  ['gone', 'gone', 'gone', false],
+  ['slow', 'ready', true],
+  ['hung', 'hung', true],
+  ['unready', 'unready', true],
+  ['hung', 'ready', false],
+  ['unready', 'ready', false],
+  ['gone', 'gone', false],
 ])(
-  'own server %s, peer %s, idle check "%s": keeps the address: %s',
-  async (own, peer, idle, keeps) => {
-    const parameters = { own: url(own), peers: url(peer), idle: url(idle), patience: 4, good: '200' };
+  'own server %s, peer %s: keeps the address: %s',
+  async (own, peer, keeps) => {
+    const parameters = { own: url(own), peers: url(peer), patience: 4 };
     const script = scriptFile('lib/modules/entry/keepalived/patient-check.sh', parameters);
     expect(await new Promise((done) => execFile('bash', ['-c', script], (error) => done(error === null)))).toBe(keeps);
   },

@@ -1,3 +1,5 @@
+import { rainbondOf } from '@/lib/modules/of-plan';
+import { checkRoute } from '@/lib/plan/rainbond/gateway';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { healthCheck } from './health-check';
 
@@ -57,10 +59,20 @@ ${servers(controlPlanes, 6443, () => 'check inter 3s downinter 1s')}`;
 
 /** For a node that is no gateway: a gateway listens on all of its host's addresses itself. */
 export function gatewaysConfig(plan: Plan, address: string): string {
+  const gateways = hostsWithRole(plan, 'gateway');
   const listen = (port: number) => `
 listen gateways-${port}
   bind ${address}:${port}
   balance leastconn
-${servers(hostsWithRole(plan, 'gateway'), port, () => 'check')}`;
-  return `${head}${listen(80)}${listen(443)}`;
+${servers(gateways, port, () => 'check')}`;
+  // The absolute URL names the host: the syntax for a Host header differs between versions of HAProxy.
+  const preferRouting = (port: number) => `  use_backend routing-${port} if { nbsrv(routing-${port}) gt 0 }
+
+# Gateways with current routes. While there is none, any gateway that listens is used.
+backend routing-${port}
+  balance leastconn
+  option httpchk GET http://${checkRoute.host}/
+  http-check expect status ${checkRoute.current}
+${servers(gateways, port, () => 'check port 80')}`;
+  return head + [80, 443].map((port) => listen(port) + (rainbondOf(plan).apisix ? preferRouting(port) : '')).join('');
 }

@@ -99,15 +99,15 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '6.x' }>> = {
     { port: 8889, from: 'hosts' },
     // Metrics, for rbd-monitor.
     { port: 8099, from: 'hosts', pods: true },
-    // The ingress controller's health, APISIX' admin API, and the controller's built-in etcd.
-    ...[7080, 9180, 12379].map((port) => ({ port, from: 'localhost' as const })),
+    // The ingress controller's health, APISIX's control and admin APIs, and the controller's built-in etcd.
+    ...[7080, 9009, 9180, 12379].map((port) => ({ port, from: 'localhost' as const })),
   ],
   // Build jobs run in this namespace too. rbd-init-probe, in applications' pods, connects only to other components of the application.
   privateNamespace: {
     name: 'rbd-system',
     services: ['rbd-api-api', 'rbd-api-api-inner', 'rbd-api-websocket', 'rbd-app-ui', 'rbd-mq', 'minio-service'],
   },
-  gatewayHealth: 'http://localhost/',
+  apisix: true,
   ingressClass: 'apisix',
   replicas: ({ replicas }) => replicas,
   withReplicas: (chosen, gateways) => (chosen.replicas >= gateways ? null : { ...chosen, replicas: gateways }),

@@ -1,0 +1,73 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { checkRoute } from '@/lib/plan/rainbond/gateway';
+import { scriptFile } from '@/lib/text/script-file';
+
+const { host: route, current, stale } = checkRoute;
+const statuses: Record<string, number> = { current, slow: current, stale, empty: 404, failing: 503, 'catch-all': 200 };
+const server = createServer(({ url = '', headers }, response) => {
+  const status = headers.host === route ? statuses[url.slice(1)] : 200;
+  if (url !== '/hung') setTimeout(() => response.writeHead(status ?? 500).end(), url === '/slow' ? 1200 : 0);
+});
+const ports: number[] = [];
+beforeAll(async () => {
+  const closed = createServer();
+  for (const each of [server, closed]) {
+    await once(each.listen(0, '127.0.0.1'), 'listening');
+    ports.push((each.address() as AddressInfo).port);
+  }
+  closed.close();
+});
+afterAll(() => {
+  server.closeAllConnections();
+  server.close();
+});
+
+const url = (state: string) => `http://127.0.0.1:${ports[Number(state === 'gone')]}/${state}`;
+function passes(own: string, peers: string[], idle = 'ready') {
+  const script = scriptFile('lib/modules/entry/keepalived/gateway-check.sh', {
+    ...{ own: url(own), peers: peers.map(url).join(' '), idle: url(idle) },
+    ...{ route, current, stale, patience: own === 'slow' ? 20 : 2, api_port: '' },
+  });
+  return new Promise((done) => execFile('bash', ['-c', script], (error) => done(error === null)));
+}
+
+test.each([
+  ['stale', 'current'],
+  ['empty', 'current'],
+  ['empty', 'stale'],
+  ['catch-all', 'current'],
+  ['failing', 'empty'],
+  ['hung', 'current'],
+  ['gone', 'failing'],
+  ['gone', 'empty'],
+])(
+  'the virtual IP leaves a gateway that is %s for one that is %s, and stays there',
+  { timeout: 30_000 },
+  async (worse, better) => {
+    expect(await Promise.all([passes(worse, ['gone', better]), passes(better, [worse, 'gone'])])).toEqual([
+      false,
+      true,
+    ]);
+  },
+);
+
+test.concurrent.each(['stale', 'empty', 'failing', 'hung', 'gone'])(
+  'the virtual IP stays when every gateway is %s',
+  { timeout: 30_000 },
+  async (state) => {
+    expect(await Promise.all([passes(state, [state]), passes(state, [])])).toEqual([true, true]);
+  },
+);
+
+test('a slow gateway keeps the virtual IP', { timeout: 30_000 }, async () => {
+  expect(await passes('slow', ['current'])).toBe(true);
+});
+
+test('before any gateway runs, kube-proxy may be slow but not gone', { timeout: 30_000 }, async () => {
+  expect(await passes('gone', ['gone'], 'hung')).toBe(true);
+  expect(await passes('gone', ['gone'], 'gone')).toBe(false);
+});
