@@ -1,4 +1,4 @@
-import { lineOf } from '@/lib/modules/of-plan';
+import { lineOf, rainbondOf } from '@/lib/modules/of-plan';
 import { releaseName } from '@/lib/plan/releases/rainbond-releases';
 import { isAtLeast } from '@/lib/plan/releases/version';
 import { hostsWithRole, type Plan, type Rainbond } from '@/lib/plan/schema';
@@ -22,3 +22,7 @@ export function gatewayPause(before: Plan, after: Plan): Said[] {
   const stay = now.filter((name) => old.includes(name)).length;
   return [{ text: inTurn && stay > 1 ? 'review.gatewaysInTurn' : 'review.gatewaysTogether' }];
 }
+
+/** An install or a Rainbond upgrade restarts gateways that are outdated or broken. Only the run finds out which ones are. */
+export const gatewayRestarts = (plan: Plan): Said[] =>
+  rainbondOf(plan).apisix ? [{ text: 'review.gatewayRestarts', values: { count: gatewaysOf(plan).length } }] : [];

@@ -1,7 +1,7 @@
 import { installedSteps } from '@/lib/cluster/baseline';
 import { acceptedRisks } from '@/lib/plan/accepting';
 import { blocking } from '@/lib/plan/findings';
-import { gatewayPause } from '../gateway-pause';
+import { gatewayPause, gatewayRestarts } from '../gateway-pause';
 import type { Prepared } from '../prepared';
 import { changeSection, rewrittenBy } from './change-section';
 import { loadReview, type Review } from './load-review';
@@ -22,6 +22,7 @@ export function installOf({ stored, findings, runbook, refused, before, changes,
     if (!before) return [];
     const lines = [
       ...gatewayPause(before, plan),
+      ...gatewayRestarts(before),
       ...(runbook ? rewrittenBy(await installedSteps(stored.id), runbook.steps) : []),
     ];
     return [changeSection(changes), ...(lines.length > 0 ? [{ title: { text: 'review.meanwhile' }, lines }] : [])];

@@ -5,7 +5,7 @@ import { registryHostOf } from '@/lib/plan/images/rainbond-images';
 import { hostsWithRole, type Plan, type Rainbond } from '@/lib/plan/schema';
 import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Runbook } from '@/lib/runbook/runbook';
-import { gatewaysInTurn } from '../gateway-pause';
+import { gatewayRestarts, gatewaysInTurn } from '../gateway-pause';
 import type { Said, Section } from '../prepared';
 import { suppliesSaid } from '../upgrade-kubernetes/judge';
 import type { RainbondLook } from './look';
@@ -79,6 +79,7 @@ function awaySaid({ plan, rainbond, version }: Upgrading): Said[] {
   return [
     ...(rainbond.console ? [line('away.console', { count: rainbond.consoleReplicas })] : []),
     line(inTurn ? 'away.inTurn' : 'away.together', { count: gateways }),
+    ...gatewayRestarts(plan),
     line('away.pods'),
   ];
 }

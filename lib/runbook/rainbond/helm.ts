@@ -1,3 +1,4 @@
+import { rainbondOf } from '@/lib/modules/of-plan';
 import { operatorReplicas } from '@/lib/plan/rainbond/rainbond-failover';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
@@ -41,6 +42,9 @@ export function rainbondHelm(target: RainbondTarget, needs: string[]): Step {
   const state = stateFunctions(input);
   const { registry } = target.plan;
   const signsIn = registry.kind === 'external' && registry.credential !== '';
+  const labelGateways = rainbondOf(target.plan).apisix
+    ? `${scriptFile('lib/runbook/rainbond/gateway-config.sh')}\nwait_for 60 'the gateway pods' label_gateways\n`
+    : '';
   return clusterStep(target, {
     action: 'rainbond-helm',
     phase: 'rainbond',
@@ -57,7 +61,7 @@ ${scriptFile('lib/runbook/rainbond/helm-install.sh', { pull_secret: signsIn ? pu
 clear_pending_release
 ${render.ready}
 ${waitFor}
-${operatorStops(operatorReplicas(target.plan))}
+${labelGateways}${operatorStops(operatorReplicas(target.plan))}
 operator_stops
 ${prefilledCluster(target, chart.path, render.path)}echo 'Installing the Helm chart'
 "$helm" upgrade --install ${release} ${quote(chart.path)} --namespace ${namespace} --values ${valuesPath} --post-renderer ${render.path} --skip-crds --history-max 5 --timeout 15m || {

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { manifestEdits } from './post-renderer';
 
 /** As chart 6.9.3 renders them. */
@@ -77,4 +77,19 @@ test('the operator gets more replicas and an anti-affinity, and a component with
   expect(deployment.spec.replicas).toBe(2);
   expect(Object.keys(deployment.spec.template.spec.affinity)).toEqual(['podAntiAffinity']);
   expect(mq.spec).toEqual({ replicas: 1 });
+});
+
+test('only the gateway’s ConfigMap gets the timeouts and the key ring, and it keeps its other settings', () => {
+  const configMap = (name: string) =>
+    `metadata:\n  name: ${name}\ndata:\n  config.yaml: |-\n    apisix:\n      proxy_mode: "http&stream"\n`;
+  const [gateway, other] = rendered(
+    { apisix: true },
+    ['apisix-gw-config.yaml', 'other'].map(configMap).join('---\n'),
+  ).map(({ data }) => parse(data['config.yaml']));
+  expect(gateway.nginx_config.http_configuration_snippet).toContain('proxy_connect_timeout 2s;');
+  expect(gateway.apisix).toEqual({
+    proxy_mode: 'http&stream',
+    data_encryption: { keyring: ['edd1c9f0985e76a2', 'qeddd145sfvddff3'] },
+  });
+  expect(other).toEqual({ apisix: { proxy_mode: 'http&stream' } });
 });

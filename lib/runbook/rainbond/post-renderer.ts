@@ -1,4 +1,6 @@
+import { rainbondOf } from '@/lib/modules/of-plan';
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
+import { gatewayConnectSeconds } from '@/lib/plan/rainbond/gateway';
 import { operatorReplicas } from '@/lib/plan/rainbond/rainbond-failover';
 import { quote } from '@/lib/text/quote';
 import { sha256 } from '../sha256';
@@ -15,6 +17,7 @@ type Edits = {
   fields?: ComponentFields;
   /** Replicas of the operator; the charts fix one. */
   operators?: number;
+  apisix?: boolean;
 };
 
 /** sed: a replacement that keeps the matched line and adds the fields below it. Group 1 is the line's indent. */
@@ -32,13 +35,31 @@ const operatorEdits = (replicas: number): string[] => [
   '}',
 ];
 
+const nginxConfig = {
+  http_configuration_snippet: `proxy_connect_timeout ${gatewayConnectSeconds}s; grpc_connect_timeout ${gatewayConnectSeconds}s;`,
+  // A request on a pooled connection to a dead pod waits for the read timeout, so connections aren't reused.
+  http_server_location_configuration_snippet: 'set $upstream_connection close;',
+  http: { upstream: { keepalive_requests: 1 } },
+  // TCP routes go through a Service and may reach the dead pod several times in a row.
+  stream_configuration_snippet: 'proxy_connect_timeout 500ms;',
+};
+/** APISIX's published default keys, reversed. The controller encrypts with the second, and trying the first aborts a TLS handshake in 3.9. */
+const keyring = ['edd1c9f0985e76a2', 'qeddd145sfvddff3'];
+
+const gatewayEdits = [
+  '/^ *name: apisix-gw-config\\.yaml *$/,/^---/{',
+  `s/^( {4})apisix: *$/\\1nginx_config: ${JSON.stringify(nginxConfig)}\\n&\\n\\1  data_encryption: ${JSON.stringify({ keyring })}/`,
+  '}',
+];
+
 /**
  * sed: what no value of the charts can say, in the manifests that helm installs.
  * - The domain of applications, fixed at "": the operator and the console take it over in their first seconds, and keep it.
  * - APISIX' admin API listens on each gateway's network with the key of APISIX' manual; only its own controller on the same host needs it.
+ * - APISIX's timeouts and key ring.
  * - More fields of components (component-fields.ts), and more operators.
  */
-export function manifestEdits({ domainSuffix, oneRegistry, fields = {}, operators = 1 }: Edits): string {
+export function manifestEdits({ domainSuffix, oneRegistry, fields = {}, operators = 1, apisix }: Edits): string {
   const registry = oneRegistry ? ['/^ *name: rbd-hub *$/,/^ *replicas:/s/^( *replicas:).*/\\1 1/'] : [];
   const domain = domainSuffix === '' ? [] : [`s/^( *suffixHTTPHost:) ""$/\\1 "${domainSuffix}"/`];
   const components = Object.entries(fields).map(
@@ -48,6 +69,7 @@ export function manifestEdits({ domainSuffix, oneRegistry, fields = {}, operator
     ...domain,
     ...registry,
     '/^ *allow_admin:/,/^ *admin_listen:/{/^ *- "?0\\.0\\.0\\.0\\/0"?$/d}',
+    ...(apisix ? gatewayEdits : []),
     ...components,
     ...(operators > 1 ? operatorEdits(operators) : []),
   ].join('\n');
@@ -73,6 +95,7 @@ export function postRenderer(target: RainbondTarget): {
     oneRegistry,
     fields: componentFields(target),
     operators: operatorReplicas(target.plan),
+    apisix: rainbondOf(plan).apisix,
   };
   const program = `#!/bin/sh\nexec sed -E ${quote(manifestEdits(edits))}\n`;
   return {

@@ -18,6 +18,7 @@ import { etcdEndpoints, etcdSecrets } from './etcd';
 import { rainbondEtcdSecret } from './etcd-secret';
 import { existingRegistryTrust } from './existing-registry-trust';
 import { rainbondBudgets } from './failover';
+import { rainbondGateways } from './gateway-routes';
 import { rainbondHelm } from './helm';
 import { rainbondHubPassword } from './hub-password';
 import { imageStepIds, rainbondImages } from './images';
@@ -86,10 +87,12 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
       : target.nodes.flatMap((node) => existingRegistryTrust(target, node) ?? []);
   const suffix = rainbondSuffix(target);
   const consoleStep = rainbondConsole(target);
-  const made = [
+  const running = [
     stepId(consoleStep ? 'rainbond-console' : 'rainbond-components', { name: host }),
     ...after('entry-ready'),
   ];
+  const gateways = rainbondGateways(target, running);
+  const made = gateways ? [...running, gateways.id] : running;
   const entryAnswers = [stepId('rainbond-entry-ports', { name: host })];
   const registryProof = rainbondRegistryProof(target, [...entryAnswers, ...trusts.map(({ id }) => id)]);
   const setup = consoleSetupSteps(target, entryAnswers);
@@ -116,6 +119,7 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
     ...(suffix ? [suffix] : []),
     rainbondComponents(target),
     ...(consoleStep ? [consoleStep] : []),
+    ...(gateways ? [gateways] : []),
     ...proofs,
     rainbondReady(
       target,

@@ -1,6 +1,7 @@
 import { lineOf } from '@/lib/modules/of-plan';
 import { applicationClassOf } from '@/lib/plan/rainbond/application-volumes';
 import { setsUpConsole } from '@/lib/plan/rainbond/console-setup';
+import { gatewayConnectSeconds } from '@/lib/plan/rainbond/gateway';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Step } from '../runbook';
@@ -24,8 +25,12 @@ const folder = `/run/slipway/${action}`;
  */
 export function testManifests({ rainbond }: Pick<RainbondTarget, 'rainbond'>, replicas = 1, placement = ''): string {
   // a gateway that knows no classes takes those whose Service has its labels
-  const { ingressClass } = lineOf(rainbond.kind);
+  const { ingressClass, apisix } = lineOf(rainbond.kind);
   const className = ingressClass ? `  ingressClassName: ${ingressClass}\n` : '';
+  // A drill may run on a cluster whose gateways don't have the short default yet.
+  const timeout = apisix
+    ? `  annotations: {k8s.apisix.apache.org/upstream-connect-timeout: ${gatewayConnectSeconds}s}\n`
+    : '';
   const labels = '{app: slipway-proof, creator: Rainbond}';
   return `apiVersion: v1
 kind: Namespace
@@ -69,7 +74,7 @@ metadata:
   name: slipway-proof
   namespace: ${proofNamespace}
   labels: ${labels}
-spec:
+${timeout}spec:
 ${className}  rules:
   - host: slipway-proof.@SUFFIX@
     http:
