@@ -4,6 +4,7 @@ import mysql2 from 'mysql2';
 import { fillCluster } from '../../lib/cluster/testing';
 import { type TestHost, testHost } from '../../lib/hosts/testing';
 import { FakeApi } from '../../lib/kubernetes/testing/fake-api';
+import { checkRoute } from '../../lib/plan/rainbond/gateway';
 import { samplePlan, withRainbond } from '../../lib/plan/samples';
 import type { Plan } from '../../lib/plan/schema';
 
@@ -64,8 +65,10 @@ export async function fakeCluster(rainbond = true): Promise<FakeCluster> {
     ),
   );
   const registry = await listening(createHttp((_, response) => response.writeHead(401).end()));
+  const gateway = await listening(createHttp((_, response) => response.writeHead(checkRoute.current).end()));
   const mysql = await fakeMysql();
   const places: Record<string, number> = { [`${net}.52:5000`]: portOf(registry), [`${net}.50:3306`]: mysql.port };
+  for (const { internalAddress } of plan.hosts) places[`${internalAddress}:80`] = portOf(gateway);
   const forwarding = ({ address, port }: { address: string; port: number }) => {
     const known = places[`${address}:${port}`];
     if (known) return local(known);
@@ -87,7 +90,7 @@ export async function fakeCluster(rainbond = true): Promise<FakeCluster> {
     close: async () => {
       await Promise.all(hosts.map((host) => host.close()));
       api.close();
-      for (const server of [entry, registry]) server.close();
+      for (const server of [entry, registry, gateway]) server.close();
       mysql.close();
     },
   };

@@ -14,6 +14,7 @@ import { unseal } from '@/lib/store/seal';
 import { CertificateAsker } from './ask-certificates';
 import { routeOf } from './control-plane-route';
 import { type Installed, installedOf, type MadeCluster, madeCluster } from './installed';
+import { hasFix } from './installed-fixes';
 import { ClusterReader } from './reader';
 import type { CertificateEnd } from './readings';
 import { RefusedLogins } from './refused-logins';
@@ -42,6 +43,7 @@ export async function openReader(
     pool: hostsOf(planId, plan),
     databaseLogin: () => databaseLogin(plan),
     redact: (text) => redactor.line(text),
+    hasCheckRoute: hasFix(installed, 'gateway-failover'),
     background,
     changed,
   });

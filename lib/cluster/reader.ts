@@ -6,6 +6,7 @@ import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import { watchCluster } from '@/lib/kubernetes/watch-cluster';
 import { watchObjects } from '@/lib/kubernetes/watch-objects';
 import { vipsOf } from '@/lib/modules/entry/of-plan';
+import { rainbondOf } from '@/lib/modules/of-plan';
 import { nfsVolumesOf } from '@/lib/modules/storage/nfs-volumes';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import { hostsBySsh } from '@/lib/plan/hosts/ssh-hosts';
@@ -16,6 +17,7 @@ import { askDisks } from './ask-disks';
 import { askEtcd } from './ask-etcd';
 import { askEtcdSpace } from './ask-etcd-space';
 import { askFilesystems } from './ask-filesystems';
+import { askGateways } from './ask-gateways';
 import { askNfs } from './ask-nfs';
 import { askPorts } from './ask-ports';
 import { askRegistry, DatabaseAsker } from './ask-services';
@@ -71,6 +73,8 @@ export type ReaderOptions = {
   databaseLogin: () => Promise<{ user: string; password: string } | null>;
   /** Words of the API, without what the console keeps secret: operators and pods repeat what they were given. */
   redact: (text: string) => string;
+  /** An install has created the gateways' check route. */
+  hasCheckRoute?: boolean;
   /** Asks less often. */
   background?: boolean;
   /** Something of the view is new. */
@@ -231,6 +235,11 @@ export class ClusterReader {
     const address = applicationAddress(this.#plan);
     if (entry.application.kind !== 'none' && address !== '' && ports.length > 0)
       asking.push(this.#repeatedly('entry', everyMs.entry, (signal) => askPorts(route, address, ports, signal)));
+    const { hasCheckRoute = false } = this.#options;
+    if (rainbondOf(this.#plan).apisix)
+      asking.push(
+        this.#repeatedly('gateways', everyMs.entry, (signal) => askGateways(route, this.#plan, hasCheckRoute, signal)),
+      );
     if (virtual) {
       const gateways = hostsWithRole(this.#plan, 'gateway').map(({ name }) => name);
       asking.push(this.#repeatedly('vip', everyMs.vip, (signal) => askVip(route, virtual, gateways, signal)));

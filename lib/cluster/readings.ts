@@ -48,6 +48,9 @@ export type EntryReading = {
   from: string;
 };
 
+/** `stale`: it ignores route changes. `empty`: it lacks the check route. `silent`: it doesn't respond. */
+export type GatewayReading = { host: string; state: 'working' | 'stale' | 'empty' | 'silent' };
+
 /** Who holds a virtual address; `unasked` are hosts that could not be asked. */
 export type VipReading = { address: string; holders: string[]; unasked: string[] };
 
@@ -99,6 +102,7 @@ export type Readings = {
   etcd: Reading<EtcdMember[]>;
   etcdSpace: Reading<EtcdSpace>;
   entry: Reading<EntryReading>;
+  gateways: Reading<GatewayReading[]>;
   vip: Reading<VipReading>;
   /** Read for pages only: the API's address is judged by whether it answers. */
   apiVip: Reading<VipReading>;
@@ -119,6 +123,7 @@ export function nothingRead(): Readings {
     etcd: unread,
     etcdSpace: unread,
     entry: unread,
+    gateways: unread,
     vip: unread,
     apiVip: unread,
     database: unread,

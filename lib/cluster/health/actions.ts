@@ -30,6 +30,11 @@ export function operationAction(
   return href === null ? null : { name, href };
 }
 
+export const installAgain = ({ planId }: Cluster): ProblemAction => ({
+  name: 'install',
+  href: `/plans/${planId}/review`,
+});
+
 /** By the key of a capability's detail. */
 const repairs: Record<string, (Repair & ProblemAction['name']) | undefined> = {
   etcdLost: 'restore-etcd',
@@ -40,8 +45,7 @@ const repairs: Record<string, (Repair & ProblemAction['name']) | undefined> = {
 
 /** The action that repairs a capability that is down. */
 export function repairOf(cluster: Cluster, { id, detail }: CapabilityNow): ProblemAction {
-  if (detail.key === 'componentMissing' || detail.key === 'classMissing')
-    return { name: 'install', href: `/plans/${cluster.planId}/review` };
+  if (detail.key === 'componentMissing' || detail.key === 'classMissing') return installAgain(cluster);
   const operation = repairs[detail.key] ?? (id === 'database' ? 'switch-mysql' : undefined);
   return (operation && operationAction(cluster, operation, operation)) ?? openCluster(cluster.planId);
 }

@@ -1,6 +1,7 @@
 import type { Verdict } from '@/lib/plan/availability/verdict';
+import { gatewayFaults } from '../now/entry';
 import type { CapabilityNow, ClusterView } from '../view';
-import { type Cluster, repairOf } from './actions';
+import { type Cluster, installAgain, repairOf } from './actions';
 import { availability, type Findings, openCluster, type Problem } from './problem';
 
 /** Degraded by what applications and operators do every day, such as a deployment or a cordon: no redundancy is lost. */
@@ -31,7 +32,8 @@ export function capabilityProblems(cluster: Cluster, view: ClusterView, predicte
     }
     if (state === 'degraded') {
       const degraded = { ...about, kind: 'capability-degraded', severity: 'warning' } as const;
-      if (!everyday.has(detail.key)) return [{ ...degraded, topic: availability, holdSeconds: 90 }];
+      const repair = Object.values(gatewayFaults).includes(detail.key) ? installAgain(cluster) : action;
+      if (!everyday.has(detail.key)) return [{ ...degraded, topic: availability, holdSeconds: 90, action: repair }];
       // A lost host explains these, and has its own incident.
       if (predicted) return [];
       const topic = detail.key === 'volumeDisksFull' ? 'disks' : id;

@@ -67,6 +67,7 @@ function well(change: Partial<Readings> = {}): Readings {
     etcdSpace: answered({ bytes: 9, used: 9, of: 99, full: false }, at),
     entry: entry(),
     vip: nothingRead().vip,
+    gateways: nothingRead().gateways,
     apiVip: nothingRead().apiVip,
     database: answered(service, at),
     registry: answered(service, at),

@@ -3,7 +3,7 @@ import { current } from '../reading';
 import { type Judge, say, unasked, unknown } from './say';
 
 /** The entry's ports as a client finds them; and of a virtual address, who holds it. */
-export const applicationEntry: Judge = ({ plan, readings: { entry, vip } }) => {
+const atAddress: Judge = ({ plan, readings: { entry, vip } }) => {
   const id = 'application-entry';
   if (applicationAddress(plan) === '') return unasked(id, 'entryNone');
   const virtual = virtualAddress(plan) !== null;
@@ -31,4 +31,27 @@ export const applicationEntry: Judge = ({ plan, readings: { entry, vip } }) => {
   if (holder) return say(id, [entry, vip], 'up', 'vip', { host: holder });
   const ms = Math.max(...open.map((port) => port.ms ?? 0));
   return say(id, [entry], 'up', 'entry', { of: open.length, ms: Math.max(1, Math.round(ms)) });
+};
+
+/** The detail's key for each fault of a gateway, the most serious first. */
+export const gatewayFaults = { empty: 'gatewaysEmpty', stale: 'gatewaysStale', silent: 'gatewaysSilent' };
+
+/** The entry's address, then each gateway behind it: open ports don't show that a gateway routes, or that a standby could take over. */
+export const applicationEntry: Judge = (seen) => {
+  const verdict = atAddress(seen);
+  if (verdict.state === 'down' || verdict.detail.key === 'vipTwice') return verdict;
+  const { gateways, objects } = seen.readings;
+  // A host that is down is reported as such, and restarting its gateway wouldn't help.
+  const isReady = (host: string) =>
+    current(objects)?.nodes.some(({ name, ready }) => name === host && ready === 'ready');
+  const all = current(gateways) ?? [];
+  // The entry works, so a firewall must be blocking the direct requests.
+  if (verdict.state === 'up' && all.every(({ state }) => state === 'silent')) return verdict;
+  const judged = all.filter(({ host, state }) => state !== 'silent' || isReady(host));
+  for (const [fault, key] of Object.entries(gatewayFaults)) {
+    const hosts = judged.filter(({ state }) => state === fault).map(({ host }) => host);
+    if (hosts.length > 0)
+      return say(verdict.id, [gateways], 'degraded', key, { hosts: hosts.join(', '), count: hosts.length });
+  }
+  return verdict;
 };

@@ -67,6 +67,7 @@ export function viewIn(situation: Situation = {}): ClusterView {
     etcd: answered(members, 0),
     etcdSpace: answered({ bytes: 9, used: 9, of: 99, full: false }, 0),
     entry: answered({ address: '10.0.0.101', from: '', ports }, 0),
+    gateways: unread,
     apiVip: unread,
     vip: answered({ address: '10.0.0.101', holders: ['node-1'], unasked: [] }, 0),
     ...{ database: service, registry: service, nfs: service, storage: service },

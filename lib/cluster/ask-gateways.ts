@@ -1,0 +1,52 @@
+import { get } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { checkRoute } from '@/lib/plan/rainbond/gateway';
+import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
+import { NoConnection, reach } from '@/lib/preflight/probes/services/reach';
+import type { ControlPlaneRoute } from './control-plane-route';
+import type { GatewayReading } from './readings';
+
+const deadlineMs = 3_000;
+
+/** The HTTP status of the check route; null without a response. */
+function statusOf(stream: Duplex, gateway: string): Promise<number | null> {
+  return new Promise<number | null>((resolve) => {
+    const request = { createConnection: () => stream, path: `/${gateway}`, headers: { host: checkRoute.host } };
+    get({ ...request, signal: AbortSignal.timeout(deadlineMs) }, ({ statusCode }) => resolve(statusCode ?? null))
+      .on('error', () => resolve(null))
+      .on('close', () => resolve(null));
+  }).finally(() => stream.destroy());
+}
+
+/**
+ * Requests the check route from each gateway, over the cluster's own network.
+ *
+ * @param installed whether an install has created the route. If not, a gateway may lack it as long as all do.
+ * @throws HostError when no host can be reached
+ */
+export function askGateways(
+  route: Pick<ControlPlaneRoute, 'use'>,
+  plan: Plan,
+  installed: boolean,
+  signal: AbortSignal,
+): Promise<GatewayReading[]> {
+  return route.use(async (connection) => {
+    const responses = await Promise.all(
+      hostsWithRole(plan, 'gateway').map(async (host) => {
+        try {
+          const stream = await reach(connection, internalAddressOf(host), 80, { signal, deadlineMs });
+          return { host: host.name, status: await statusOf(stream, host.name) };
+        } catch (error) {
+          if (error instanceof NoConnection) return { host: host.name, status: null };
+          throw error;
+        }
+      }),
+    );
+    const exists = installed || responses.some(({ status }) => status === checkRoute.current);
+    return responses.map(({ host, status }): GatewayReading => {
+      if (status === null) return { host, state: 'silent' };
+      if (status === checkRoute.stale) return { host, state: 'stale' };
+      return { host, state: exists && status !== checkRoute.current ? 'empty' : 'working' };
+    });
+  });
+}
