@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { samplePlan } from '@/lib/plan/samples';
+import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import type { HostCheck, Reading } from '../check';
 import { networkChecks, parseListeners } from './network';
 
 const context = { plan: samplePlan(), facts: {}, bundle: null };
 const printed = (stdout: string): Reading => ({ stdout, stderr: '', exitCode: 0, tookMs: 1 });
-function judged(id: string, stdout: string) {
+function judged(id: string, stdout: string, plan = context.plan) {
   const check = networkChecks.find((one): one is HostCheck => one.id === id && one.kind === 'host');
-  const [host] = context.plan.hosts;
+  const [host] = plan.hosts;
   if (!check || !host) throw new Error(`${id} is no check of a host`);
-  return check.judge(printed(stdout), context, host);
+  return check.judge(printed(stdout), { ...context, plan }, host);
 }
 const nics = (...addresses: string[]) =>
   [
@@ -58,6 +58,15 @@ test('port.local.free: a port is a number, not the end of a longer one', () => {
   });
   expect(judged('port.local.free', listening('[::]:6443'))).toMatchObject({ severity: 'block' });
   expect(judged('port.local.free', listening('0.0.0.0:6443', '', 'udp'))).toMatchObject({ state: 'passed' });
+});
+
+test.each([80, 8099, 9009, 12379])('port.local.free: port %i is needed only for Rainbond’s gateway', (port) => {
+  const taken = listening(`127.0.0.1:${port}`);
+  expect(judged('port.local.free', taken)).toMatchObject({ state: 'passed' });
+  expect(judged('port.local.free', taken, samplePlan(withRainbond))).toMatchObject({
+    severity: 'block',
+    values: { taken: 1, use: 'gateway' },
+  });
 });
 
 test('port.local.free: a socket without a process is the kernel’s', () => {

@@ -1,6 +1,6 @@
-import { onExistingCluster } from '@/lib/modules/of-plan';
+import { onExistingCluster, rainbondOf } from '@/lib/modules/of-plan';
 import { networkOf, overlaps } from '@/lib/plan/network/cidr';
-import { nodePorts, portsOf } from '@/lib/plan/network/host-ports';
+import { type HostPort, nodePorts, portsOf } from '@/lib/plan/network/host-ports';
 import { parseIpv4 } from '@/lib/plan/network/ipv4';
 import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
 import {
@@ -144,11 +144,15 @@ export function parseListeners(text: string): Listener[] {
 /** Another check's listener, gone in a moment (probes/prober). */
 const ours = 'slipway-probe';
 
-/** On a cluster that exists its own ports are taken by itself. */
-const needed = ({ plan }: CheckContext, host: PlanHost) =>
-  portsOf(plan, host).filter(
+/** On a cluster that exists its own ports are taken by itself. A gateway also needs its private ports. */
+function needed({ plan }: CheckContext, host: PlanHost): HostPort[] {
+  const ports = portsOf(plan, host).filter(
     ({ use }) => !onExistingCluster(plan) || use === 'gateway' || use === 'nfs' || use === 'mysql',
   );
+  const { gatewayPorts = [] } = host.roles.includes('gateway') ? rainbondOf(plan) : {};
+  const more = gatewayPorts.filter(({ port }) => !ports.some((each) => each.port === port));
+  return [...ports, ...more.map(({ port }): HostPort => ({ port, protocol: 'tcp', use: 'gateway' }))];
+}
 
 /** On a host that a run of this plan has installed: kubelet, what runs in pods, the NFS secondary, and the pod network's VXLAN, which is the kernel's. */
 const ofCluster = ({ inPod, unit, process, use }: Listener & { use: string }) =>
