@@ -3,6 +3,7 @@ import { outageMs, startPolling } from '../bench/parts/outage';
 import { receiveAlerts } from './smoke/alerts';
 import { expectClosed } from './smoke/closed';
 import { expectEncryptionAndAudit, expectMetrics, expectSpreadAndBudgets } from './smoke/failover';
+import { expectGatewayFailover } from './smoke/gateway';
 import { type Application, type Login, loginOf, registrationIsClosed, signIn } from './smoke/ready';
 import {
   expectApplicationsOnPlanStorage,
@@ -131,6 +132,9 @@ test('a second install changes nothing', async () => {
   await endsWell(page, page.getByText('No changes were needed').or(page.getByText(/^Rainbond .* is running on/)));
   expect(await startedUnits(facts)).toEqual(before);
 });
+
+test('a stale gateway loses the virtual IP, is reported, and is repaired by an install', () =>
+  expectGatewayFailover(page, facts));
 
 test('the region’s API answers at the entry to the certificate of region-config, and to nobody without', async () => {
   expect(await askRegion('node1')).toEqual({
