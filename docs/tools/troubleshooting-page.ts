@@ -23,6 +23,7 @@ const intro: Record<Language, string[]> = {
     '| A run failed | The run page shows the first error, the command and its last output. You can download the whole log there |',
     '| Preflight reports a finding | The finding explains the fix. See also [all checks](../../reference/preflight.md) |',
     '| Pages or forms fail behind a proxy | [HTTPS and reverse proxies](../admin/https.md#troubleshooting) |',
+    '| New or redeployed applications return 404, 502 or 504 | [Check each gateway](gateways.md#check-a-gateway) |',
     '| No owner can sign in | [Reset a password](../admin/users.md#when-no-owner-can-sign-in) |',
   ],
   zh: [
@@ -37,6 +38,7 @@ const intro: Record<Language, string[]> = {
     '| 运行失败 | 运行页面会显示第一个错误、失败的命令及其最后的输出，也可以下载完整日志 |',
     '| 预检发现问题 | 按提示处理，另见[全部检查项](../../reference/preflight.md) |',
     '| 使用代理后页面打不开或表单被拒绝 | [HTTPS 与反向代理](../admin/https.md#常见问题) |',
+    '| 新建或重新部署的应用返回 404、502 或 504 | [检查每个网关](gateways.md#检查网关) |',
     '| 所有者都无法登录 | [重置密码](../admin/users.md#所有者都无法登录时) |',
   ],
 };
