@@ -9,7 +9,7 @@ export const drill = {
   name: 'drill',
   permission: 'run:start',
   form: z.object({
-    /** Pods move after almost 6 minutes. Longhorn begins to rebuild a host's replicas after 10. */
+    /** Pods with Kubernetes' default toleration move after almost 6 minutes. Longhorn begins to rebuild a host's replicas after 10. */
     minutes: z.enum(['1', '3', '8']).default('3'),
     /** Names of hosts, separated by commas; '' for all that the cluster can do without. */
     only: z.string().max(4000).default(''),

@@ -15,13 +15,13 @@ const obstacles = (plan: Plan) => plan.hosts.map((host) => obstacleOf(plan, mode
 const three = planOf('rainbond-three-hosts');
 
 test('any host may hold the virtual IPs, so equal hosts have equal predictions', () => {
-  expect(predictions(three, 'node-1')).toMatchObject({ database: 12, volume: 150, application: 50 });
+  expect(predictions(three, 'node-1')).toMatchObject({ database: 12, volume: 150, application: 4 });
   expect(predictions(three, 'node-3').api).toBeGreaterThan(0);
   expect(predictions(three, 'node-3')).toEqual(predictions(three, 'node-1'));
 });
 
-test('fast failover shortens the application’s downtime', () => {
-  expect(predictions(planOf('fast-failover'), 'node-1').application).toBeLessThan(50);
+test('without the gateway’s retry, the application is down until the node is NotReady', () => {
+  expect(predictions({ ...three, rainbond: planOf('rainbond-5.17').rainbond }, 'node-1').application).toBe(50);
 });
 
 test('external services have no prediction, and a cluster without Rainbond has only the API probe', () => {

@@ -53,16 +53,19 @@ export function predict(plan: Plan, model: AvailabilityModel, host: string, prob
   const verdicts = all.filter(({ capability }) => used.includes(capability));
   if (verdicts.some(staysDown)) return 'stays-down';
   if (verdicts.some(({ declared }) => declared.length > 0)) return 'unknown';
+  // The gateway retries on the other replica, so the application doesn't wait for its dead endpoint to be removed.
+  const retry = probe === 'application' ? model.applications.slowestRequestSeconds : null;
+  // Requests to the API pass no Service.
+  const waitsForEndpoints = probe !== 'api' && retry === null;
   const pauses = verdicts
     .flatMap(({ affected }) => affected)
-    // Requests to the API pass no Service.
     .flatMap(({ back, component }) =>
-      back.kind === 'seconds' && !(probe === 'api' && component === 'service-endpoint') ? [back.to] : [],
+      back.kind === 'seconds' && (waitsForEndpoints || component !== 'service-endpoint') ? [back.to] : [],
     );
   const moves = model.capabilities
     .flatMap(({ id, requirements }) => (used.includes(id) ? requirements : []))
     .flatMap(({ spare, holders }) =>
       spare.kind === 'moves' && holders.some((holder) => ids.includes(holder)) ? [spare.seconds.to] : [],
     );
-  return Math.ceil(Math.max(0, ...pauses, ...moves));
+  return Math.ceil(Math.max(0, ...pauses, ...moves) + (retry ?? 0));
 }

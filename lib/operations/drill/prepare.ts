@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { healthNow } from '@/lib/cluster/cluster-now';
 import { madeCluster } from '@/lib/cluster/installed';
+import { hasFix } from '@/lib/cluster/installed-fixes';
 import { distributionOf } from '@/lib/modules/of-plan';
 import { modelOf } from '@/lib/plan/availability/model';
 import { lastGoodBackup } from '@/lib/recovery/last-good-backup';
@@ -43,16 +44,24 @@ export async function prepareDrill(planId: string, form: z.output<typeof drill.f
   const { ill, drains } = reading.look;
   if (ill.length > 0) return refuse('unhealthy', { names: ill.join(', ') });
   if (!health?.whole) return refuse('not-whole');
+  const minutes = Number(form.minutes);
   const risks = drillRisks(model, names, {
+    minutes,
     localClaims: names.flatMap((name) => drains[name]?.volumes ?? []).flatMap(({ claim }) => claim || []),
     backedUp: backup !== null && Date.now() - backup.at < dayMs,
   });
-  const minutes = Number(form.minutes);
   try {
     return {
       ...(risks.length > 0 && form.accept === 'no' ? refuse('risks') : { plan, revision, form }),
       runbook: compileDrill(plan, facts, names, minutes * 60),
-      sections: async () => drillSections(plan, model, { names, skipped, minutes, risks }),
+      sections: async () =>
+        drillSections(plan, model, {
+          names,
+          skipped,
+          minutes,
+          risks,
+          gatewayRetries: hasFix(made.installed, 'gateway-failover'),
+        }),
     };
   } catch (error) {
     if (error instanceof CompileError) return refuse(error.code, error.values);

@@ -4,22 +4,55 @@ import type { Said, Section } from '../prepared';
 import type { Obstacle } from './candidates';
 import { downWithout, predict, probesOf } from './predict';
 
+const hasWorker = ({ hosts }: AvailabilityModel, names: string[]) =>
+  hosts.some(({ name, worker }) => worker && names.includes(name));
+
 /** What has to be accepted before these hosts are cut off. */
 export function drillRisks(
   model: AvailabilityModel,
   names: string[],
-  { localClaims, backedUp }: { localClaims: string[]; backedUp: boolean },
+  { localClaims, backedUp, minutes }: { localClaims: string[]; backedUp: boolean; minutes: number },
 ): Said[] {
   const down = new Set(names.flatMap((name) => downWithout(model, name)));
   const below = [...down].map((id) => ({ text: `availability.capabilities.${id}` }));
+  const seconds = model.times.evictionSeconds;
+  const evicts = hasWorker(model, names) && seconds < minutes * 60;
   return [
+    ...(evicts ? [{ text: 'risk.moves', values: { seconds } }] : []),
     ...(backedUp ? [] : [{ text: 'risk.no-backup' }]),
     ...(localClaims.length > 0 ? [{ text: 'risk.local-volumes', values: { names: localClaims } }] : []),
     ...(below.length > 0 ? [{ text: 'risk.down', below }] : []),
   ];
 }
 
-type Chosen = { names: string[]; skipped: { name: string; obstacle: Obstacle }[]; minutes: number; risks: Said[] };
+type Chosen = {
+  names: string[];
+  skipped: { name: string; obstacle: Obstacle }[];
+  minutes: number;
+  risks: Said[];
+  /** False until a cluster from an earlier release has been installed again. */
+  gatewayRetries: boolean;
+};
+
+/** The downtime of the user's own applications, which no probe measures. */
+function applicationLines({ applications, times }: AvailabilityModel, { minutes, gatewayRetries }: Chosen): Said[] {
+  const single = Object.entries(applications.singleReplica).map(
+    ([kind, back]): Said => ({
+      text: `applications.${kind}`,
+      below: [
+        typeof back === 'string' || back.from >= minutes * 60
+          ? { text: 'predicted.stays-down' }
+          : { text: 'predicted.seconds', values: { seconds: back.to } },
+      ],
+    }),
+  );
+  const seconds = gatewayRetries ? applications.slowestRequestSeconds : null;
+  const requests = {
+    text: seconds === null ? 'applications.hanging' : 'applications.retried',
+    values: { seconds: seconds ?? times.notReadySeconds },
+  };
+  return [...single, { text: 'applications.replicated', below: [requests] }];
+}
 
 export function drillSections(plan: Plan, model: AvailabilityModel, chosen: Chosen): Section[] {
   const { names, skipped, minutes, risks } = chosen;
@@ -40,6 +73,7 @@ export function drillSections(plan: Plan, model: AvailabilityModel, chosen: Chos
       inOrder: true,
     },
     { title: { text: 'expected' }, lines: predictions },
+    { title: { text: 'applications.title' }, lines: hasWorker(model, names) ? applicationLines(model, chosen) : [] },
     {
       title: { text: 'skipped' },
       lines: skipped.map(({ name, obstacle }) => ({ text: `refused.${obstacle}`, values: { host: name } })),

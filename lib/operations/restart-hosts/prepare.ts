@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { madeCluster } from '@/lib/cluster/installed';
 import { distributionOf } from '@/lib/modules/of-plan';
 import { etcdMembers } from '@/lib/plan/kubernetes/etcd-layout';
+import { applicationFailoverSeconds } from '@/lib/plan/kubernetes/failover';
 import { hostsWithRole, type Plan } from '@/lib/plan/schema';
 import { CompileError } from '@/lib/runbook/compile-error';
 import { factsOf } from '@/lib/store/facts';
@@ -48,11 +49,17 @@ export async function prepareRestart(planId: string, form: z.output<typeof resta
   if (running.newest !== plan.kubernetes.version) return refuse('other-version', { found: running.newest });
   const accepted = acceptedPods(drains);
   const drained = names.filter((name) => isDrained(plan, name));
-  const pods = (kind: 'alone' | 'forced') => drained.flatMap((name) => accepted[name]?.[kind] ?? []);
+  const pods = (kind: 'alone' | 'forced', hosts: string[]) => hosts.flatMap((name) => accepted[name]?.[kind] ?? []);
   const pinned = names.flatMap((name) => drains[name]?.volumes ?? []).flatMap(({ claim }) => claim || []);
+  // A reboot outlasts a short failover time, so Kubernetes evicts the pods of a node that wasn't drained.
+  const evicted = applicationFailoverSeconds(plan) === undefined ? drained : names;
   const risks = [
     ...outages(plan, names),
-    ...[...line('pinned', pinned), ...line('alone', pods('alone')), ...line('forced', pods('forced'))],
+    ...[
+      ...line('pinned', pinned),
+      ...line('alone', pods('alone', evicted)),
+      ...line('forced', pods('forced', drained)),
+    ],
   ];
   const steps = ['gate', 'drain', 'reboot', 'return'].flatMap((text) => line(text, names));
   try {

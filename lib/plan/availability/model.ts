@@ -2,6 +2,7 @@ import { sections } from '@/lib/modules/choices';
 import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import { isOutside, vipsOf } from '@/lib/modules/entry/of-plan';
 import { traitsOf } from '@/lib/modules/of-plan';
+import { type ApplicationOutage, applicationOutage } from '@/lib/plan/availability/application-outage';
 import { hostId, isHost, outsideOr } from '@/lib/plan/availability/holders';
 import type { Capability, CapabilityId, HolderId } from '@/lib/plan/availability/requirement';
 import { applicationEntry } from '@/lib/plan/availability/requirements/entry';
@@ -48,6 +49,7 @@ export type AvailabilityModel = {
   /** Only those that the plan has, in the order of `capabilityIds`. */
   capabilities: Capability[];
   times: Times;
+  applications: ApplicationOutage;
 };
 
 /** @param facts of the hosts that were reached; without them capacities and the largest disk are unknown */
@@ -69,6 +71,7 @@ export function modelOf(written: Plan, facts: FactsByHost = {}): AvailabilityMod
     onHosts: onHosts(plan),
     capabilities,
     times: timesOf(plan),
+    applications: applicationOutage(plan),
   };
 }
 

@@ -10,6 +10,9 @@ import type { Seconds } from './requirement';
  */
 export const detachSeconds = 360;
 
+/** Longhorn force-deletes an evicted pod when its grace period is over. This is Kubernetes' default. */
+export const terminationSeconds = 30;
+
 /** When the lost host led the controller managers: their lease of 15 s and a retry. The grace period begins again with the new leader. */
 const electionSeconds = 17;
 /** From its creation until a Rainbond pod whose image is there is Ready; its first probe comes after 5 to 8 s. */

@@ -4,7 +4,7 @@ import { rainbondOf, traitsOf } from '@/lib/modules/of-plan';
 import type { Plan } from '../../schema';
 import { schedulable, withRole } from '../holders';
 import type { Capability, CapabilityId, Requirement } from '../requirement';
-import { detachSeconds } from '../times';
+import { detachSeconds, terminationSeconds } from '../times';
 import { pinned, replicated, untilNodeRemoved } from './pods';
 import { queueReplicas, rainbondReplicas } from './replicas';
 import { require } from './require';
@@ -73,9 +73,6 @@ function consolePods(plan: Plan, replicas: number): Requirement {
   if (place === 'many') return replicated(plan, 'console.pods', 'console-pod', hosts, replicas);
   return replicated(plan, 'console.pods', 'console-pod', hosts, 1, { extraSeconds: detachSeconds });
 }
-
-/** Longhorn deletes an evicted pod by force when its grace period is over, which for MinIO is Kubernetes' default. */
-const terminationSeconds = 30;
 
 /** Uploaded packages and files, import, export, Rainbond's backups and stored event logs: all in MinIO. Null for a line without it. */
 export function uploads(plan: Plan): Capability | null {

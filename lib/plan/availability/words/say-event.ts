@@ -11,7 +11,11 @@ export function sayEvent(
   event: TimelineEvent,
 ): { when: string; title: string; text: string } {
   const back = event.back ? sayBack(t, model, event.back) : null;
+  const { singleReplica, slowestRequestSeconds } = model.applications;
   const values = {
+    ready: saySeconds(t, singleReplica.stateless),
+    confirm: singleReplica.statefulSet === 'confirmation' ? 'yes' : 'no',
+    retry: slowestRequestSeconds ?? 0,
     hosts: sayHolders(t, model, event.hosts),
     services: sayHolders(t, model, event.services),
     capabilities: sayCapabilities(t, event.capabilities),

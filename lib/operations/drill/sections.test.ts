@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { modelOf } from '@/lib/plan/availability/model';
+import { newPlan } from '@/lib/plan/new-plan';
+import { drillRisks, drillSections } from './sections';
+
+const plan = newPlan('shop', 'rainbond-three-hosts');
+
+test.each([
+  [5, 1, true],
+  [undefined, 3, false],
+  [undefined, 8, true],
+])(
+  'with a failover time of %s, a drill of %d min warns that pods move: %s',
+  (applicationFailoverSeconds, minutes, warns) => {
+    const model = modelOf({ ...plan, kubernetes: { ...plan.kubernetes, applicationFailoverSeconds } });
+    const risks = drillRisks(model, ['node-1'], { localClaims: [], backedUp: true, minutes });
+    expect(risks.some(({ text }) => text === 'risk.moves')).toBe(warns);
+  },
+);
+
+test('the review predicts the gateway’s retry only for a cluster that has it', () => {
+  const lines = (gatewayRetries: boolean) =>
+    drillSections(plan, modelOf(plan), { names: ['node-1'], skipped: [], minutes: 3, risks: [], gatewayRetries })
+      .at(-1)
+      ?.lines.flatMap(({ below }) => below);
+  expect(lines(true)?.[0]).toEqual({ text: 'predicted.seconds', values: { seconds: 59 } });
+  expect(lines(true)?.at(-1)).toEqual({ text: 'applications.retried', values: { seconds: 2 } });
+  expect(lines(false)?.at(-1)).toEqual({ text: 'applications.hanging', values: { seconds: 20 } });
+});

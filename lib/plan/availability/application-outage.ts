@@ -1,0 +1,39 @@
+import { storageNeeds } from '@/lib/modules/needs-of-plan';
+import { rainbondOf, traitsOf } from '@/lib/modules/of-plan';
+import { storageClassOf } from '../kubernetes/storage-class';
+import { gatewayConnectSeconds } from '../rainbond/gateway';
+import type { Plan } from '../schema';
+import type { Seconds } from './requirement';
+import { detachSeconds, readyAfter, terminationSeconds, timesOf } from './times';
+
+/** `confirmation`: down until an operator confirms that the host is off. `stays-down`: its data is on the lost host. */
+type Recovery = Seconds | 'confirmation' | 'stays-down';
+
+/** What the loss of its host costs an application. */
+export type ApplicationOutage = {
+  /** Until a single replica is Ready on another host. Volumes are on the plan's storage. */
+  singleReplica: { stateless: Seconds; withVolume: Recovery; statefulSet: Recovery };
+  /** With two replicas: how long the gateway waits for the dead one before it tries the other. Null if Slipway doesn't set that. */
+  slowestRequestSeconds: number | null;
+};
+
+export function applicationOutage(plan: Plan): ApplicationOutage {
+  return {
+    singleReplica: singleReplica(plan),
+    slowestRequestSeconds: rainbondOf(plan).apisix ? gatewayConnectSeconds : null,
+  };
+}
+
+function singleReplica(plan: Plan): ApplicationOutage['singleReplica'] {
+  const stateless = readyAfter(plan, timesOf(plan).evictionSeconds);
+  const shared = storageClassOf(plan)?.shared ?? (rainbondOf(plan).volumes === 'nfs' ? true : null);
+  if (shared === null) return { stateless, withVolume: 'stays-down', statefulSet: 'stays-down' };
+  // Only the slowest case has it: the lost host may not have served the volume.
+  const storageFailover = Math.max(0, ...(storageNeeds(plan)?.io ?? []).map(({ heals }) => heals?.seconds.to ?? 0));
+  const after = (wait: number): Seconds => ({ from: stateless.from + wait, to: stateless.to + wait + storageFailover });
+  return {
+    stateless,
+    withVolume: after(shared ? 0 : detachSeconds),
+    statefulSet: traitsOf('storage', plan.storage.kind).freesPods ? after(terminationSeconds) : 'confirmation',
+  };
+}
