@@ -87,3 +87,21 @@ describe('what is seen of a cluster', () => {
     expect(objects.reading().withClaims).toEqual({ ready: 1, of: 1 });
   });
 });
+
+it('an unreachable node lists the StatefulSet pods that could move', () => {
+  const objects = new ClusterObjects();
+  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db', uid: '1', controller: true }];
+  const specs = {
+    movable: {},
+    tolerating: { tolerations: [{ operator: 'Exists' }] },
+    local: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+  };
+  for (const [name, spec] of Object.entries(specs))
+    objects.pod({ ...pod(name, spec), metadata: { namespace: 'a', name, ownerReferences } });
+  objects.pod(pod('web'));
+  objects.claim({ metadata: { namespace: 'a', name: 'data' }, spec: { storageClassName: 'local-path' } });
+  objects.node(node());
+  expect(objects.reading().nodes[0]?.stuckPods).toBeUndefined();
+  objects.node({ ...node(), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } });
+  expect(objects.reading().nodes[0]?.stuckPods).toEqual(['a/movable']);
+});

@@ -33,6 +33,17 @@ describe('with one host off', () => {
     expect(health.problems[0]?.action.href).toBe('/plans/p/operations/remove-host?host=node-2&gone=yes');
   });
 
+  it.each(languages)('a stuck StatefulSet pod is named, with the link that releases it (%s)', (locale) => {
+    const view = viewIn({ off: ['node-2'] });
+    for (const node of view.nodes) if (node.ready === 'unknown') node.stuckPods = ['shop/db-0'];
+    const [problem] = healthOf({ planId: 'p', plan: groupPlan, view, now: 0, operationLink }).problems;
+    const t = createTranslator({ locale, messages: textsOf(locale) }) as Translator;
+    expect(problem && describeProblem(t, problem)).toMatchObject({
+      cause: expect.stringContaining('shop/db-0'),
+      action: { href: '/plans/p/operations/confirm-host-off?host=node-2' },
+    });
+  });
+
   it('either remaining host would take down the API and the database', () => {
     expect(health.next).toEqual([
       { hosts: ['node-1', 'node-3'], stops: expect.arrayContaining(['kubernetes-api', 'etcd-quorum', 'database']) },
