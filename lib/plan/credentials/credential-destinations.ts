@@ -1,5 +1,6 @@
 import { wayOf } from '../place';
 import { chartSourceOf } from '../rainbond/chart-source';
+import { buildProxyOf } from '../rainbond/internet-access';
 import type { Plan, PlanHost } from '../schema';
 import type { CredentialPlace } from './credential-kinds';
 
@@ -14,6 +15,7 @@ export const serviceOfPlace: Record<CredentialPlace, CredentialService | undefin
   registry: 'registry',
   charts: 'registry',
   mirror: 'registry',
+  proxy: 'registry',
   database: 'database',
   etcd: undefined,
   kubernetes: undefined,
@@ -59,5 +61,7 @@ export function destinationsOf(plan: Plan): Destination[] {
   const route = JSON.stringify([sources?.proxy?.http, sources?.proxy?.https, sources?.ca, plain]);
   for (const [host, { credential }] of Object.entries(sources?.logins ?? {})) add('registry', credential, host, route);
   if (chart?.kind === 'repository') add('registry', chart.credential, chart.url, chart.ca + route);
+  const proxy = buildProxyOf(plan);
+  if (proxy) add('registry', proxy.credential, proxy.url);
   return found;
 }

@@ -1,6 +1,7 @@
 import { onExistingCluster } from '@/lib/modules/of-plan';
 import { chartCredentialPath, chartSourceOf } from '../rainbond/chart-source';
 import { consoleCertificatePath, consoleTlsOf } from '../rainbond/console-tls';
+import { buildProxyOf, internetAccessPath } from '../rainbond/internet-access';
 import type { Plan, PlanSection } from '../schema';
 
 /** What a stored credential may be. A text of each: `kinds.<kind>` in messages/<language>/hosts.json. */
@@ -26,6 +27,7 @@ const credentialPlaces = [
   'kubernetes',
   'charts',
   'mirror',
+  'proxy',
   'console',
 ] as const;
 export type CredentialPlace = (typeof credentialPlaces)[number];
@@ -43,6 +45,7 @@ export const fittingKinds: Record<CredentialPlace, readonly CredentialKind[]> = 
   kubernetes: ['kubeconfig'],
   charts: ['password'],
   mirror: ['password'],
+  proxy: ['password'],
   console: ['server-certificate'],
 };
 
@@ -85,6 +88,11 @@ export function credentialUses(plan: Plan): CredentialUse[] {
   const tls = consoleTlsOf(plan);
   if (tls)
     uses.push({ place: 'console', section: 'rainbond', path: consoleCertificatePath, id: tls.credential, host: null });
+  const proxy = buildProxyOf(plan);
+  if (proxy) {
+    const path = `${internetAccessPath}.credential`;
+    uses.push({ place: 'proxy', section: 'rainbond', path, id: proxy.credential, host: null });
+  }
   const logins = plan.artifacts.kind === 'online' ? (plan.artifacts.sources?.logins ?? {}) : {};
   for (const [host, { credential }] of Object.entries(logins)) {
     const path = `artifacts.sources.logins.${host}.credential`;

@@ -1,4 +1,5 @@
 import type { Plan } from '../schema';
+import { loginAt } from '../sources/candidates';
 
 /** Undefined for plans without the field, and for lines that don't have it. */
 export const internetAccessOf = ({ rainbond }: Pick<Plan, 'rainbond'>) =>
@@ -10,3 +11,44 @@ export type InternetAccess = NonNullable<ReturnType<typeof internetAccessOf>>;
 export const assumedInternetAccess = ({ artifacts }: Pick<Plan, 'artifacts'>): InternetAccess => ({
   kind: artifacts.kind === 'bundle' ? 'none' : 'direct',
 });
+
+export const internetAccessPath = 'rainbond.internetAccess';
+
+export type BuildProxy = Extract<InternetAccess, { kind: 'proxy' }>;
+
+export function buildProxyOf(plan: Pick<Plan, 'rainbond'>): BuildProxy | null {
+  const access = internetAccessOf(plan);
+  return access?.kind === 'proxy' ? access : null;
+}
+
+export const bypassEntries = ({ bypass }: BuildProxy): string[] => bypass.split(/[\s,]+/).filter(Boolean);
+
+type ProxyProblem = { field: 'url' | 'user' | 'bypass'; problem: 'url' | 'login' | 'user' | 'bypass' };
+
+/** Never quotes the URL: it may contain a password. */
+export function proxyProblem(proxy: BuildProxy): ProxyProblem | null {
+  const { url, user, credential } = proxy;
+  if (url.includes('@')) return { field: 'url', problem: 'login' };
+  if (!/^http:\/\/[\w.:[\]-]+\/?$/i.test(url) || !URL.canParse(url)) return { field: 'url', problem: 'url' };
+  if ((credential !== '' && user === '') || /[:\p{C}]/u.test(user)) return { field: 'user', problem: 'user' };
+  const valid = bypassEntries(proxy).every((entry) => /^(\*\.)?[\w.:[\]-]+(\/\d{1,3})?$/.test(entry));
+  return valid ? null : { field: 'bypass', problem: 'bypass' };
+}
+
+/** The proxy of Slipway's own downloads, if builds could use it too. */
+export function downloadProxyOf({ artifacts }: Pick<Plan, 'artifacts'>): BuildProxy | null {
+  const sources = artifacts.kind === 'online' ? artifacts.sources : undefined;
+  if (!sources?.proxy) return null;
+  const url = sources.proxy.https || sources.proxy.http;
+  const login = URL.canParse(url) ? loginAt(new URL(url).host, sources.logins) : undefined;
+  const proxy: BuildProxy = { kind: 'proxy', url, user: '', credential: '', ...login, bypass: sources.proxy.bypass };
+  return proxyProblem(proxy) ? null : proxy;
+}
+
+/** A pasted URL often contains the login. Its user is kept, and its password never enters the plan. */
+export function withProxyUrl(proxy: BuildProxy, typed: string): BuildProxy {
+  const login = /^(\w+:\/\/)?([^:]*).*@(.*)$/s.exec(typed.trim());
+  if (!login) return { ...proxy, url: typed.trim() };
+  const [, scheme = '', user = '', address = ''] = login;
+  return { ...proxy, url: scheme + address, user };
+}

@@ -7,6 +7,7 @@ import { isDnsName } from '@/lib/plan/network/host-name';
 import { labelOf } from '@/lib/plan/network/node-networks';
 import { isServiceAddress } from '@/lib/plan/network/service-address';
 import { chartSourceOf } from '@/lib/plan/rainbond/chart-source';
+import { buildProxyOf } from '@/lib/plan/rainbond/internet-access';
 import { type Found, rule } from '@/lib/plan/rule';
 import { hostsWithRole, type Plan, type ServiceRole, serviceRoles } from '@/lib/plan/schema';
 
@@ -119,6 +120,7 @@ export const planServiceCredential = rule('plan.service.credential', 'database',
     const none = found.problem === 'none';
     if (none && place === 'etcd' && !secured) return [];
     if (none && place === 'charts' && anonymous) return [];
+    if (none && place === 'proxy' && !buildProxyOf(plan)?.user) return [];
     if (none && place === 'registry' && rainbond.kind === 'none') return [];
     // A registry may let everybody push; few do. What ends soon still works.
     const warns = found.problem === 'soon' || (none && place === 'registry');

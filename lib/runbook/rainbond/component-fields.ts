@@ -1,6 +1,7 @@
 import { isMap } from '../document-lines';
 import { mergeOverride } from '../merge';
 import type { Document } from '../overridden-file';
+import { builderVariables } from './builder-variables';
 import { spreadComponents } from './failover';
 import { preloadedNames } from './preload';
 import type { RainbondTarget } from './target';
@@ -9,7 +10,12 @@ import { quietComponents } from './vendor-reports';
 /** Fields of an RbdComponent's `spec`, by the component's name. Only fields that the chart doesn't set: YAML allows no key twice. */
 export type ComponentFields = Record<string, Document>;
 
-const sources: ((target: RainbondTarget) => ComponentFields)[] = [spreadComponents, quietComponents, preloadedNames];
+const sources: ((target: RainbondTarget) => ComponentFields)[] = [
+  spreadComponents,
+  quietComponents,
+  preloadedNames,
+  builderVariables,
+];
 
 /** What the post-renderer adds to the chart's components. Lists from several sources are joined. */
 export function componentFields(target: RainbondTarget): ComponentFields {

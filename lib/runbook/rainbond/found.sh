@@ -28,10 +28,13 @@ found_local_path() { # rights that the operator gave to its local-path-provision
   bound=$(kubectl get clusterrolebinding local-path-provisioner-bind --ignore-not-found -o 'go-template={{range .subjects}}{{.namespace}}{{end}}') || return 1
   [ "$bound" != rbd-system ] || printf '%s\n' clusterrole/local-path-provisioner-role clusterrolebinding/local-path-provisioner-bind
 }
-found_volume_policy() { # older clusters don't serve these kinds
-  kubectl get mutatingadmissionpolicies,mutatingadmissionpolicybindings -l slipway.io/application-volumes -o name 2> /dev/null || true
+found_policies() { # older clusters don't serve these kinds
+  local name
+  for name in application-volumes build-settings; do
+    kubectl get mutatingadmissionpolicies,mutatingadmissionpolicybindings -l "slipway.io/$name" -o name 2> /dev/null || true
+  done
 }
-found_cluster_wide() { found_released && found_volume_policy && found_classes && found_local_path; }
+found_cluster_wide() { found_released && found_policies && found_classes && found_local_path; }
 found_webhooks() { # what the API server asks in Rainbond's namespace: without it every request that it looks at would fail
   local kind
   for kind in validatingwebhookconfiguration mutatingwebhookconfiguration; do

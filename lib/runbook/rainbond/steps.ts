@@ -5,6 +5,7 @@ import { CompileError } from '../compile-error';
 import { after } from '../milestones';
 import type { SecretSpec, Step } from '../runbook';
 import { stepId } from '../step';
+import { buildSecrets, rainbondBuildSettings } from './build-settings';
 import { chartSecret, rainbondChart } from './chart';
 import { rainbondSharedClaims } from './claims';
 import { kubeconfigSecret } from './cluster-step';
@@ -74,6 +75,7 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
     rainbondHubPassword(target),
     rainbondSharedClaims(target),
     rainbondVolumePolicy(target),
+    rainbondBuildSettings(target),
     rainbondNodes(target),
     rainbondBudgets(target),
     rainbondDns(target),
@@ -147,5 +149,5 @@ export function rainbondSecrets(target: RainbondTarget): SecretSpec[] {
   if (runner.kubeconfig === 'secret') add(kubeconfigSecret, plan.kubernetes.kubeconfig, 'kubeconfig');
   if (setsUpConsole(plan)) secrets.push(administratorSecret);
   if (needsSigningKey(plan)) secrets.push({ id: signingKeySecret, scope: 'plan', kind: 'hex-32' });
-  return [...secrets, ...consoleHttpsSecrets(target)];
+  return [...secrets, ...consoleHttpsSecrets(target), ...buildSecrets(target)];
 }

@@ -1,6 +1,7 @@
 import { traitsOf } from '@/lib/modules/of-plan';
 import { installVersionOf } from '@/lib/plan/images/rainbond-images';
 import { registryNameAddress } from '@/lib/plan/images/registry-name';
+import { internetAccessOf } from '@/lib/plan/rainbond/internet-access';
 import { reportsToMakers } from '@/lib/plan/rainbond/makers-reports';
 import type { Document } from '../overridden-file';
 import type { RainbondTarget } from './target';
@@ -48,9 +49,10 @@ export const operatorVariables = ({ plan }: RainbondTarget): Document[] =>
 
 /** `Component.rbd_app_ui`: whether the console is in the cluster, and its variables. */
 export function consoleOf({ plan, rainbond }: RainbondTarget, more: Document[] = []): Document {
+  const offline = plan.artifacts.kind === 'bundle' || internetAccessOf(plan)?.kind === 'none';
   const env = [
     // Without Internet its pages would wait for the vendor's application market.
-    ...(plan.artifacts.kind === 'bundle' ? [{ name: 'DISABLE_DEFAULT_APP_MARKET', value: 'true' }] : []),
+    ...(offline ? [{ name: 'DISABLE_DEFAULT_APP_MARKET', value: 'true' }] : []),
     ...more,
   ];
   return { enable: rainbond.console, ...(rainbond.console && env.length > 0 ? { env } : {}) };

@@ -5,7 +5,7 @@ import { rainbondCommon } from '../common';
 const internetAccessSchema = z.discriminatedUnion('kind', [
   /** The hosts connect to the Internet directly. */
   z.object({ kind: z.literal('direct') }),
-  /** Rainbond's builder and console use an HTTP proxy. */
+  /** Rainbond's builder and its builds use an HTTP proxy. */
   z.object({
     kind: z.literal('proxy'),
     /** Proxy URL without a login, such as `http://proxy.corp.example:3128`. */

@@ -1,0 +1,53 @@
+import type { Plan } from '../schema';
+import { dockerHub, loginAt, registryRoot } from '../sources/candidates';
+import { sourceProblems } from '../sources/source-problems';
+import { mirroredFiles, originalSources, type Sources } from '../sources/sources';
+import { rainbondBefore } from './console-setup';
+import { internetAccessOf } from './internet-access';
+
+/** `location`: host and repository prefix, such as `harbor.corp.example/hub`. */
+export type BuildMirror = { registry: string; location: string; http: boolean; login: boolean };
+
+export const mirrorUrl = ({ http, location }: BuildMirror): string => `${http ? 'http' : 'https'}://${location}`;
+
+/** An invalid table is reported by the rule for sources. */
+function sourcesForBuilds(plan: Plan): Sources {
+  const sources = plan.artifacts.kind === 'online' ? plan.artifacts.sources : undefined;
+  return internetAccessOf(plan) && sources && sourceProblems(sources).length === 0 ? sources : originalSources;
+}
+
+/** The plan's registry mirrors, without the upstream sites: Rainbond and BuildKit always try those last. */
+export function buildMirrors(plan: Plan): BuildMirror[] {
+  const { mirrors, logins } = sourcesForBuilds(plan);
+  const own = plan.registry.kind === 'external' ? plan.registry.address : 'goodrain.me';
+  const registries = Object.keys(mirrors).filter((origin) => !mirroredFiles.includes(origin) && origin !== own);
+  return registries.sort().flatMap((registry) =>
+    [...new Set(mirrors[registry]?.map(registryRoot))]
+      .filter((root) => root !== registryRoot(`https://${registry}`))
+      .map((root) => {
+        const { protocol, host, pathname } = new URL(root);
+        const location = host + pathname.slice('/v2'.length);
+        return { registry, location, http: protocol === 'http:', login: loginAt(host, logins) !== undefined };
+      }),
+  );
+}
+
+export const hubMirrors = (plan: Plan): BuildMirror[] =>
+  buildMirrors(plan).filter(({ registry }) => registry === dockerHub);
+
+/** Those that rbd-chaos can use when it deploys an image (rainbond `builder/sources/mirror_hosts.go`). */
+export const deploymentMirrors = (plan: Plan): BuildMirror[] =>
+  rainbondBefore(plan, '6.9.1')
+    ? []
+    : hubMirrors(plan).filter(({ location, login }) => !location.includes('/') && !login);
+
+/** Rainbond tells BuildKit to use plain HTTP for an external registry, and from 6.9.6 HTTPS (`buildKitTomlContent`). */
+export const assumesWrongScheme = (plan: Plan): boolean =>
+  plan.registry.kind === 'external' && plan.registry.scheme !== (rainbondBefore(plan, '6.9.6') ? 'http' : 'https');
+
+export const registryCaOf = ({ registry }: Plan): string =>
+  registry.kind === 'external' && registry.scheme === 'https' ? registry.ca.trim() : '';
+
+/** PEM certificates that builds trust in addition to their image's; '' for none. */
+export const buildCaOf = (plan: Plan): string =>
+  internetAccessOf(plan) ? `${registryCaOf(plan)}\n${sourcesForBuilds(plan).ca}`.trim() : '';
