@@ -12,6 +12,7 @@ import { ChartFields } from './chart-fields';
 import { ConsoleTlsFields } from './console-tls-fields';
 import { useEditor, usePlan } from './editor-context';
 import { TwoFields } from './editor-layout';
+import { InternetAccessFields } from './internet-access-fields';
 import { LossChoices } from './loss-choices';
 import { ModuleForm } from './module-form';
 import { OverrideEditor } from './override-editor';
@@ -114,6 +115,9 @@ export function RainbondSection() {
             )}
           </TwoFields>
           {'sharedVolumes' in rainbond && rainbond.console && <ConsoleTlsFields rainbond={rainbond} onChange={set} />}
+          {'sharedVolumes' in rainbond && (
+            <InternetAccessFields onChange={(internetAccess, field) => set({ ...rainbond, internetAccess }, field)} />
+          )}
           <ChartFields rainbond={rainbond} onChange={(chart, field) => set({ ...rainbond, chart }, field)} />
           <div>
             <CheckField

@@ -5,6 +5,7 @@ import { onAttachedVolumes } from '@/lib/plan/rainbond/attached-volumes';
 import { rainbondClaims } from '@/lib/plan/rainbond/rainbond-claims';
 import { rule } from '@/lib/plan/rule';
 import { hostsWithRole } from '@/lib/plan/schema';
+import { planBuildsMirrors, planBuildsPolicy, planBuildsProxy, planBuildsRegistry } from './build-rules';
 import { planRainbondHttps, planRainbondReports, planRainbondSetup } from './console-rules';
 import { planRainbondPreload, planRainbondPreloaded, planRainbondRuntimes } from './preload-rules';
 
@@ -94,4 +95,8 @@ export default [
   planRainbondPreload,
   planRainbondRuntimes,
   planRainbondPreloaded,
+  planBuildsProxy,
+  planBuildsMirrors,
+  planBuildsRegistry,
+  planBuildsPolicy,
 ];

@@ -1,0 +1,91 @@
+'use client';
+import { useTranslations } from 'next-intl';
+import { Field } from '@/components/ui/field';
+import {
+  type BuildProxy,
+  downloadProxyOf,
+  type InternetAccess,
+  internetAccessOf,
+  internetAccessPath,
+  withProxyUrl,
+} from '@/lib/plan/rainbond/internet-access';
+import { CredentialSelect } from './credential-select';
+import { useEditor, usePlan } from './editor-context';
+import { TwoFields } from './editor-layout';
+import { OptionList } from './option-list';
+import { PlanField } from './plan-field';
+import { useChoice } from './use-choice';
+
+type InternetAccessFieldsProps = {
+  /** `field` folds typing into one undo; '' for a choice. */
+  onChange: (access: InternetAccess, field: string) => void;
+};
+
+const kinds = ['direct', 'proxy', 'none'] as const;
+const emptyProxy: BuildProxy = { kind: 'proxy', url: '', user: '', credential: '', bypass: '' };
+
+/** How Rainbond reaches the Internet. In a plan without the field, nothing is selected. */
+export function InternetAccessFields({ onChange }: InternetAccessFieldsProps) {
+  const t = useTranslations('editor.services.rainbond.internet');
+  const plan = usePlan();
+  const { readOnly } = useEditor();
+  const access = internetAccessOf(plan);
+  const { of, leave } = useChoice<InternetAccess>(access ?? { kind: 'direct' }, (kind) =>
+    kind === 'proxy' ? (downloadProxyOf(plan) ?? emptyProxy) : { kind },
+  );
+  return (
+    <>
+      <Field label={t('label')}>
+        {() => (
+          <OptionList<InternetAccess['kind'] | ''>
+            label={t('label')}
+            value={access?.kind ?? ''}
+            disabled={readOnly}
+            onChange={(kind) => {
+              leave();
+              if (kind) onChange(of(kind), '');
+            }}
+            choices={kinds.map((value) => ({ value, name: t(`kinds.${value}`), text: t(`texts.${value}`) }))}
+          />
+        )}
+      </Field>
+      {access?.kind === 'proxy' && (
+        <TwoFields>
+          <PlanField
+            mono
+            path={`${internetAccessPath}.url`}
+            label={t('url')}
+            placeholder="http://proxy.corp.example:3128"
+            value={access.url}
+            onChange={(url) => onChange(withProxyUrl(access, url), 'internetAccess.url')}
+          />
+          <PlanField
+            mono
+            path={`${internetAccessPath}.bypass`}
+            label={t('bypass')}
+            aside={t('optional')}
+            hint={t('bypassHint')}
+            placeholder=".corp.example"
+            value={access.bypass}
+            onChange={(bypass) => onChange({ ...access, bypass: bypass.trim() }, 'internetAccess.bypass')}
+          />
+          <PlanField
+            mono
+            path={`${internetAccessPath}.user`}
+            label={t('user')}
+            aside={t('optional')}
+            value={access.user}
+            onChange={(user) => onChange({ ...access, user: user.trim() }, 'internetAccess.user')}
+          />
+          <CredentialSelect
+            place="proxy"
+            path={`${internetAccessPath}.credential`}
+            label={t('credential')}
+            value={access.credential}
+            onChange={(credential) => onChange({ ...access, credential }, '')}
+          />
+        </TwoFields>
+      )}
+    </>
+  );
+}
