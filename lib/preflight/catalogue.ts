@@ -11,6 +11,7 @@ import { timeChecks } from './checks/time';
 import type { Probe } from './probe';
 import { chartRepositoryProbe } from './probes/chart/probe';
 import { installProbe } from './probes/install/probe';
+import { internetProbe, publicRegistries } from './probes/internet/probe';
 import { networkProbes } from './probes/network';
 import { sourcesProbe } from './probes/sources/probe';
 
@@ -35,7 +36,14 @@ const moduleProbes: Probe[] = (['entry', 'database', 'registry', 'storage', 'etc
     .filter((each) => 'checks' in each),
 );
 
-export const probes: Probe[] = [...networkProbes, ...moduleProbes, chartRepositoryProbe, sourcesProbe, installProbe];
+export const probes: Probe[] = [
+  ...networkProbes,
+  ...moduleProbes,
+  chartRepositoryProbe,
+  internetProbe(publicRegistries),
+  sourcesProbe,
+  installProbe,
+];
 
 const probeChecks: ProbeCheck[] = probes.flatMap((probe) => probe.checks);
 

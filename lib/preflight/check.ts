@@ -2,7 +2,7 @@ import type { Unavailable } from '@/lib/artifacts/resolve/unavailable';
 import type { ClusterPart, ClusterParts } from '@/lib/kubernetes/cluster-parts';
 import type { ServiceKind } from '@/lib/modules/module';
 import type { FactsByHost, HostFacts } from '@/lib/plan/facts';
-import type { Finding, Judgement } from '@/lib/plan/finding';
+import type { Finding, FindingFix, Judgement } from '@/lib/plan/finding';
 import type { BundleReading } from '@/lib/plan/images/bundle-reading';
 import type { Plan, PlanHost, PlanSection } from '@/lib/plan/schema';
 import type { CheckGroup } from './check-groups';
@@ -93,6 +93,8 @@ type Common = {
   /** Programs that its script needs; a host without one gets `tool-missing`, and the script isn't run there. */
   tools?: readonly string[];
   fix?: CheckFix;
+  /** A change of the plan that resolves its findings, given the values of every host that has a result. */
+  planFix?: (results: CheckValues[]) => FindingFix | null;
 };
 
 /**

@@ -90,6 +90,9 @@ function findingsOfResults(plan: Plan, results: Result[], checks: readonly Check
     const check = known.get(result.check);
     if (result.state !== 'finding' || !check) return [];
     const { severity, risk, values, host } = result;
+    const fix = check.planFix?.(
+      results.flatMap((each) => (each.check === check.id && 'values' in each ? [each.values] : [])),
+    );
     return [
       withOverride(plan, {
         id: check.id,
@@ -98,6 +101,7 @@ function findingsOfResults(plan: Plan, results: Result[], checks: readonly Check
         section: check.section,
         hosts: [host],
         values: { host, ...values },
+        ...(fix && { fix }),
       }),
     ];
   });

@@ -44,7 +44,8 @@ const table: readonly [readonly Grade[], string][] = [
   [['risk', 'warn', 'info'], 'service.conflict.firewall firewall.kept selinux.mode'],
   [
     ['warn', 'info'],
-    `cluster.default-class cluster.dns.image node.taints selinux.labels limits.somaxconn limits.nofile thp.mode virt.disk_uuid time.zone hostname.resolves`,
+    `cluster.default-class cluster.dns.image node.taints selinux.labels limits.somaxconn limits.nofile thp.mode virt.disk_uuid time.zone hostname.resolves
+    internet.access`,
   ],
   [
     ['warn'],

@@ -1,0 +1,100 @@
+import { setInternetAccess } from '@/lib/modules/rainbond/6.x/build-rules';
+import { rainbondImageRepository } from '@/lib/modules/rainbond/common';
+import { registryHostOf } from '@/lib/plan/images/rainbond-images';
+import { deploymentMirrors, mirrorUrl } from '@/lib/plan/rainbond/build-registries';
+import {
+  type BuildProxy,
+  buildProxyOf,
+  downloadProxyOf,
+  internetAccessOf,
+  proxyProblem,
+} from '@/lib/plan/rainbond/internet-access';
+import type { PlanHost } from '@/lib/plan/schema';
+import { dockerHubRegistry } from '@/lib/plan/sources/candidates';
+import { quoteAll } from '@/lib/text/quote';
+import { finding, notRun, type Outcome, type ProbeCheck, passed } from '../../check';
+import type { Probe, ProbeSession } from '../../probe';
+import { answer, onEach } from '../services/answer';
+import { type OpenProxy, pingRegistry } from './ping-registry';
+
+/** Docker Hub is blocked in China, so Rainbond's registry there counts as the Internet too. */
+export const publicRegistries = {
+  hub: `https://${dockerHubRegistry}`,
+  rainbond: `https://${registryHostOf(rainbondImageRepository)}`,
+};
+type Registries = typeof publicRegistries;
+
+const check: ProbeCheck = {
+  kind: 'probe',
+  group: 'supply',
+  section: 'rainbond',
+  id: 'internet.access',
+  source: 'Rainbond rbd-chaos; OCI distribution-spec “Determining support”',
+  appliesTo: ({ plan }, host) => host.roles.includes('build') && (internetAccessOf(plan)?.kind ?? 'none') !== 'none',
+  byHand: ({ plan }) => {
+    const proxy = buildProxyOf(plan);
+    // curl prompts for the password.
+    const login = proxy?.user ? ['-U', proxy.user] : [];
+    const route = proxy && !proxyProblem(proxy) ? ['-x', proxy.url, ...login] : ['--noproxy', '*'];
+    return Object.values(publicRegistries)
+      .map((url) => `curl -ksS -m 10 ${quoteAll(route)} ${url}/v2/`)
+      .join('\n');
+  },
+  // If the hosts differ, no value of the plan suits all of them.
+  planFix: (results) => {
+    const kind = (['none', 'proxy'] as const).find((each) => results.every(({ offer }) => offer === each));
+    return kind ? setInternetAccess.offer({ kind }) : null;
+  },
+};
+
+/** Null while its password is missing. */
+async function opened(session: ProbeSession, { url, user, credential }: BuildProxy): Promise<OpenProxy | null> {
+  if (credential === '') return { url, login: '' };
+  const secret = await session.secret(credential);
+  return secret && { url, login: `${user}:${secret.password}` };
+}
+
+async function look(session: ProbeSession, host: PlanHost, registries: Registries): Promise<Outcome> {
+  const { plan } = session.context;
+  const planned = buildProxyOf(plan);
+  if (planned && proxyProblem(planned)) return notRun('incomplete', { what: 'address' });
+  const proxy = planned && (await opened(session, planned));
+  if (planned && !proxy) return notRun('incomplete', { what: 'credential' });
+  const ping = (urls: string[], by: OpenProxy | null) =>
+    Promise.all(urls.map((url) => pingRegistry(session.on(host), url, by, session.signal)));
+  const both = [registries.hub, registries.rainbond];
+  // rbd-chaos connects to mirrors without the proxy.
+  const [[hub, rainbond], mirrors] = await Promise.all([
+    ping(both, proxy),
+    ping(deploymentMirrors(plan).map(mirrorUrl), null),
+  ]);
+  if (hub && rainbond) {
+    if (proxy) return finding('warn', hub);
+    const known = downloadProxyOf(plan);
+    const other = known && (await opened(session, known));
+    return finding('warn', { ...hub, offer: other && (await ping(both, other)).includes(null) ? 'proxy' : 'none' });
+  }
+  if (mirrors[0] && !mirrors.includes(null)) return finding('warn', { ...mirrors[0], problem: 'mirror' });
+  // With direct access, Rainbond looks for public mirrors itself.
+  if (hub && mirrors.length === 0) return finding(proxy ? 'warn' : 'info', { ...hub, problem: 'hub' });
+  return passed({ problem: 'none', found: '' });
+}
+
+/** Whether the build hosts reach the Internet in the way that the plan says. It never blocks: the install doesn't need it. */
+export const internetProbe = (registries: Registries): Probe => ({
+  id: 'internet',
+  checks: [check],
+  deadlineSeconds: 60,
+  stage: 1,
+  run: (session) =>
+    onEach(
+      session,
+      session.hosts.filter((host) => check.appliesTo(session.context, host)),
+      64,
+      (host) =>
+        answer(session, host, [check.id], async (say) => {
+          say(check.id, await look(session, host, registries));
+          return null;
+        }),
+    ),
+});
