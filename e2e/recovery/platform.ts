@@ -52,6 +52,7 @@ function planOf(facts: LabFacts): Plan {
     kubernetes: { ...plan.kubernetes, overrides: facts.overrides },
     rainbond: {
       ...newRainbond('6.x', null),
+      internetAccess: { kind: 'none' },
       ...{ installVersion: 'v6.9.3-release', domainSuffix: 'apps.lab.example' },
       // Naming resources makes the shortage of CPU a risk that can be accepted.
       ...(alone && { replicas: 1, consoleReplicas: 1, sharedVolumes: false, values: '# The lab lowers resources.\n' }),

@@ -283,7 +283,14 @@ export async function templateForLab(
   await toEditor(page);
   for (const [index, host] of facts.hosts.entries()) await field(page, `hosts.${index}.name`).fill(host.name);
   await acceptHostKeys(page, facts);
+  await withoutInternet(page);
   await (upstream ? overridesAndMirrors(page, facts, upstream) : overridesAndArtifacts(page, facts));
+}
+
+/** Otherwise preflight and Rainbond would connect to public registries. */
+export async function withoutInternet(page: Page): Promise<void> {
+  await openStep(page, 'Rainbond');
+  await page.getByRole('radio', { name: /^No Internet access/ }).check();
 }
 
 /** The lab's hosts as a plan that fetches from the given mirrors, with the release that those have. */

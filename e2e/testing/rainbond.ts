@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { deployMs, longestSilenceMs, outageMs, startPolling } from '../../bench/parts/outage';
 import { openTab } from './cluster-page';
 import { expect } from './expect';
-import { field, newCredential, openStep, saved } from './journey';
+import { field, newCredential, openStep, saved, withoutInternet } from './journey';
 import { type LabFacts, lab } from './lab';
 import { picture } from './looks';
 import { endsWell } from './run-log';
@@ -75,6 +75,7 @@ export async function planRainbond(
   await openStep(page, 'Rainbond');
   await choose(page, /^Rainbond$/, own ? /^Rainbond 6\.x/ : /^Rainbond 5\.17/);
   await field(page, 'rainbond.domainSuffix').fill(suffix);
+  if (own) await withoutInternet(page);
   // The newest release is proposed; the lab has this one.
   if (own) await field(page, 'rainbond.installVersion').fill('v6.9.3-release');
   await saved(page);

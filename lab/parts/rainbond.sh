@@ -18,7 +18,7 @@ rainbond_images() {
     6.*)
       for n in rainbond-operator rbd-mq rbd-chaos rbd-worker rbd-api rbd-init-probe rainbond; do echo "$r/$n:$v"; done
       for n in registry:2.6.2 rbd-monitor:v2.20.0 local-path-provisioner:v0.0.30 minio:RELEASE.2023-10-24T04-42-36Z \
-        apisix-ingress-controller:v1.8.3 apisix:3.9.1-debian-fix alpine:3; do echo "$r/$n"; done ;;
+        apisix-ingress-controller:v1.8.3 apisix:3.9.1-debian-fix alpine:3 buildkit:v0.12.0; do echo "$r/$n"; done ;;
     *)
       for n in rainbond-operator rbd-gateway rbd-node rbd-mq rbd-resource-proxy rbd-webcli rbd-chaos rbd-worker rbd-eventlog rbd-api rbd-app-ui; do echo "$r/$n:$v"; done
       for n in registry:2.6.2 rbd-monitor:v2.20.0 nfs-provisioner:latest metrics-server:v0.4.1 metrics-scraper:v1.0.4 \

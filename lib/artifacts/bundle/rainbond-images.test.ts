@@ -103,7 +103,7 @@ test('names that need the template engine are left out, and a damaged chart name
 test('rbd-init-probe is required for a new plan, and only taken along for an older one', async () => {
   const probe = `${upstream}/rbd-init-probe:v6.9.3-release`;
   const [older, newer] = [planOf({}), planOf({ preload: 'images' })];
-  expect(newRainbond('6.x', null)).toMatchObject({ preload: 'images' });
+  expect(newRainbond('6.x', null)).toMatchObject({ preload: 'dockerfile' });
   const from = (plan: Plan, ...more: string[]) =>
     bundleOf(plan, '6.9.3', chartArchive('rainbond', '6.9.3'), [...likelyImages(plan), ...more]);
   expect((await from(older, probe)).tags).toContain(probe);

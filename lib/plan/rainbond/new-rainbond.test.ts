@@ -22,3 +22,11 @@ test('a bundle’s images decide', () => {
   expect(newRainbond('6.x', bundle)).toMatchObject({ version: '6.9.3', installVersion: '' });
   expect(newRainbond('5.17', bundle)).toMatchObject({ version: '5.17.1', installVersion: 'v5.17.2-release' });
 });
+
+test('a new plan preloads BuildKit, unless its bundle was made without it', () => {
+  expect(newRainbond('6.x', null)).toMatchObject({ preload: 'dockerfile', internetAccess: { kind: 'direct' } });
+  const bundle = structuredClone(sampleBundle());
+  expect(newRainbond('6.x', bundle)).toMatchObject({ preload: 'images', internetAccess: { kind: 'none' } });
+  bundle.images[0]?.tags.push('r.example/rainbond/buildkit:v0.12.0');
+  expect(newRainbond('6.x', bundle)).toMatchObject({ preload: 'dockerfile' });
+});

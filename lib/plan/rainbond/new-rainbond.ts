@@ -1,11 +1,14 @@
 import { lineOf } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '../images/bundle-index';
+import { buildImages } from '../images/preloaded-images';
 import { versionsOf } from '../releases/rainbond-releases';
 import { type Plan, rainbondSchema } from '../schema';
+import { assumedInternetAccess } from './internet-access';
 
 /** What a new plan sets, and an earlier one lacks. A line's schema drops the fields that it doesn't have. */
 const newFields = {
-  preload: 'images',
+  preload: 'dockerfile',
+  internetAccess: { kind: 'direct' },
   applicationVolumes: true,
   sizeClaims: true,
   setUpConsole: true,
@@ -15,7 +18,7 @@ const newFields = {
 /** The same for a plan that is imported from another tool's file. */
 export const withRainbondFields = (plan: Plan): Plan => ({
   ...plan,
-  rainbond: rainbondSchema.parse({ ...newFields, ...plan.rainbond }),
+  rainbond: rainbondSchema.parse({ ...newFields, internetAccess: assumedInternetAccess(plan), ...plan.rainbond }),
 });
 
 /**
@@ -24,9 +27,11 @@ export const withRainbondFields = (plan: Plan): Plan => ({
  * @param bundle null without one, or while it isn't read
  */
 export function newRainbond(kind: Plan['rainbond']['kind'], bundle: BundleIndex | null): Plan['rainbond'] {
-  const fresh = rainbondSchema.parse({ kind, ...newFields });
-  if (kind === 'none') return fresh;
   const tags = bundle?.images.flatMap((image) => image.tags) ?? [];
+  const hasBuildKit = tags.some((tag) => tag.endsWith(`/${buildImages.buildKit}`));
+  const offline = bundle && { internetAccess: { kind: 'none' }, preload: hasBuildKit ? 'dockerfile' : 'images' };
+  const fresh = rainbondSchema.parse({ kind, ...newFields, ...offline });
+  if (kind === 'none') return fresh;
   const releases = lineOf(kind).releases;
   const bundled = releases.find(({ release }) =>
     tags.some((tag) => tag.endsWith(`/rainbond-operator:v${release}-release`)),
