@@ -5,6 +5,7 @@ import { useTranslations } from 'next-intl';
 import { type ReactNode, useTransition } from 'react';
 import { ConsoleLogin } from '@/components/run/console-login';
 import { listDuration } from '@/components/run/duration';
+import { FirstImageSteps } from '@/components/run/first-image-steps';
 import type { Refusal, RunActions } from '@/components/run/run-actions';
 import { useRunWords } from '@/components/run/run-words';
 import { isDone } from '@/components/run/step-state';
@@ -14,6 +15,7 @@ import { Icon } from '@/components/ui/icons';
 import Link from '@/components/ui/link';
 import type { Outcome } from '@/lib/operations/operation';
 import { operationOf } from '@/lib/operations/registry';
+import type { FirstImage } from '@/lib/plan/rainbond/first-image';
 import type { RunView } from '@/lib/runs/view';
 
 const Card = styled('section')({
@@ -40,6 +42,7 @@ const Card = styled('section')({
 });
 
 type OutcomeProps = {
+  firstImage?: FirstImage | null;
   view: RunView;
   /** Where a browser finds the console of the Rainbond that the run installed; null without one. */
   consoleUrl: string | null;
@@ -52,10 +55,18 @@ type OutcomeProps = {
 };
 
 /** The end of a run that didn't fail, and the next act. */
-export function OutcomeCard({ view, consoleUrl, maySeeLogin, offersDrill, actions, onError }: OutcomeProps) {
+export function OutcomeCard({
+  view,
+  consoleUrl,
+  maySeeLogin,
+  offersDrill,
+  firstImage,
+  actions,
+  onError,
+}: OutcomeProps) {
   if (view.state === 'succeeded') {
     const { outcome } = operationOf(view.kind) ?? { outcome: 'cluster' };
-    if (outcome === 'cluster') return <Succeeded {...{ view, consoleUrl, maySeeLogin, offersDrill }} />;
+    if (outcome === 'cluster') return <Succeeded {...{ view, consoleUrl, maySeeLogin, offersDrill, firstImage }} />;
     return <Done view={view} outcome={outcome(view)} />;
   }
   if (view.state === 'cancelled') return <Cancelled view={view} actions={actions} onError={onError} />;
@@ -67,7 +78,8 @@ function Succeeded({
   consoleUrl,
   maySeeLogin = false,
   offersDrill,
-}: Pick<OutcomeProps, 'view' | 'consoleUrl' | 'maySeeLogin' | 'offersDrill'>) {
+  firstImage,
+}: Pick<OutcomeProps, 'view' | 'consoleUrl' | 'maySeeLogin' | 'offersDrill' | 'firstImage'>) {
   const t = useTranslations('run');
   const words = useRunWords();
   const satisfied = view.steps.filter((step) => step.state === 'satisfied').length;
@@ -116,6 +128,7 @@ function Succeeded({
         </dl>
         {consoleUrl && <ConsoleLogin url={consoleUrl} planId={view.planId} setUp={setUp} maySeeLogin={maySeeLogin} />}
         {hasRainbond && !consoleUrl && <p style={{ margin: '12px 0 0 24px' }}>{t('success.ownConsole')}</p>}
+        {hasRainbond && firstImage && <FirstImageSteps image={firstImage} />}
       </div>
       <div className="next">
         {view.hasKubeconfig ? (

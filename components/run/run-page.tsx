@@ -29,6 +29,7 @@ import { useNow } from '@/components/run/use-now';
 import { TopologyThumb } from '@/components/topology/thumb';
 import { consoleAddress } from '@/lib/cluster/entry-ports';
 import { drill } from '@/lib/operations/drill/operation';
+import { firstImage } from '@/lib/plan/rainbond/first-image';
 import type { Plan } from '@/lib/plan/schema';
 import { everything } from '@/lib/realtime/log-selection';
 import { useRun } from '@/lib/realtime/use-run';
@@ -126,6 +127,7 @@ export function RunPage({
             view={view}
             consoleUrl={plan && consoleAddress(plan)}
             maySeeLogin={maySeeLogin}
+            firstImage={plan && firstImage(plan)}
             offersDrill={plan ? drill.offered({ plan }) : false}
             actions={actions}
             onError={setRefused}

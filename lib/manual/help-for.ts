@@ -4,6 +4,7 @@ import type { PlanSection } from '@/lib/plan/schema';
 /** Topics that are narrower than a section of the plan. The first match counts. */
 export const pagesById: [id: RegExp, page: string][] = [
   [/^plan\.(overrides\.|rainbond\.(values|plain)$)/, 'install/overrides'],
+  [/^(plan\.builds|internet)\./, 'install/builds'],
   [/^plan\.admin\./, 'install/admin-networks'],
   [/^(plan\.)?bundle\.|^plan\.rainbond\.(preload|runtimes)/, 'install/offline'],
   [/^plan\.(change\.|address\.owned)/, 'operate/change-a-cluster'],
