@@ -94,7 +94,7 @@ see_virtualization() {
   else virtualization=$(systemd-detect-virt 2>/dev/null); fi
 }
 # $manager: systemd's own properties
-see_manager() { [ -n "${manager-}" ] || manager=$(systemctl show -p Version -p DefaultLimitNOFILE -p Environment 2>/dev/null); }
+see_manager() { [ -n "${manager-}" ] || manager=$(systemctl show -p Version -p Environment 2>/dev/null); }
 # UNIT: whether it may be there
 may_have_unit() {
   local folder

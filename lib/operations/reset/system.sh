@@ -29,7 +29,7 @@ if installed container-runtime; then
   else
     for folder in /var/lib/containerd /run/containerd /var/lib/cni; do delete_folder $folder; done
   fi
-  rm -rf "${runtime_files[@]}"
+  rm -rf "${runtime_files[@]}" /etc/systemd/system/containerd.service.d/zz-slipway.conf
   systemctl daemon-reload
   if [ ! -d $original ] && [ -e /usr/bin/containerd ]; then systemctl enable --now --quiet containerd; fi
 fi

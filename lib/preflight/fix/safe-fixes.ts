@@ -6,7 +6,6 @@ export const safeFixes: readonly string[] = [
   'apparmor.tools',
   'cpu.governor',
   'hostname.resolves',
-  'limits.nofile',
   'limits.somaxconn',
   'proxy.bypass',
   'service.conflict.networkmanager',

@@ -1,6 +1,8 @@
 #!/bin/bash
 # Installs containerd, runc and the CNI plugins, and restarts containerd. The caller defines `write_stamp`, `cri_works`, and
 # `open_containerd`, `open_runc` and `open_cni`, which print the unpacked files.
+: "${drop_in?overrides the limit of open files in the unit}"
+. lib/runbook/kubernetes/open-files.sh
 
 mkdir -p /etc/containerd/certs.d /etc/cni/net.d /opt/cni/bin /usr/local/sbin
 echo 'Installing containerd'
@@ -12,6 +14,10 @@ mv -f /usr/local/sbin/runc.new /usr/local/sbin/runc
 echo 'Installing CNI plugins'
 open_cni | tar -x -C /opt/cni/bin --no-same-owner
 write_stamp
+if [ "$nr_open" -lt "$open_files" ] || [ -e "$drop_in" ]; then
+  mkdir -p "${drop_in%/*}"
+  open_files_drop_in > "$drop_in"
+fi
 echo 'Starting containerd'
 systemctl daemon-reload
 systemctl enable --quiet containerd

@@ -1,3 +1,4 @@
+import { containerOpenFiles, openFilesDropIn } from '@/lib/plan/kubernetes/open-files';
 import { scriptFile } from '@/lib/text/script-file';
 import { supply } from '../artifacts';
 import { artifactsFor, type Context, type Target } from '../context';
@@ -6,7 +7,7 @@ import type { Step, StepFile } from '../runbook';
 import { file, filesInPlace, stampOf, step, stepId } from '../step';
 import { hasZstd } from './packages';
 
-/** Upstream's containerd.service, without the modprobe that our own step does tolerantly. */
+/** Upstream's containerd.service, with a limit of open files, and without the modprobe that our own step does tolerantly. */
 const unit = `[Unit]
 Description=containerd container runtime
 Documentation=https://containerd.io
@@ -19,6 +20,7 @@ Delegate=yes
 KillMode=process
 Restart=always
 RestartSec=5
+LimitNOFILE=${containerOpenFiles}
 LimitNPROC=infinity
 LimitCORE=infinity
 TasksMax=infinity
@@ -109,7 +111,7 @@ open_containerd() { ${containerd.open}; }
 open_runc() { ${runc.open}; }
 open_cni() { ${cni.open}; }
 ${criWorks}
-${scriptFile('lib/runbook/kubernetes/container-runtime.act.sh')}`,
+${scriptFile('lib/runbook/kubernetes/container-runtime.act.sh', { open_files: containerOpenFiles, drop_in: openFilesDropIn })}`,
     verify: `systemctl is-active --quiet containerd || { systemctl --no-pager --lines 20 status containerd >&2; exit 1; }
 timeout 20 ctr version >/dev/null 2>&1 || { echo 'containerd is not responding: ctr version failed' >&2; exit 1; }
 /usr/local/sbin/runc --version`,

@@ -11,17 +11,19 @@ describe.runIf(labWanted && openFiles && hugePages && governor && speed)('a lab 
   afterAll(closeLab);
   const context = labContext();
 
-  test('limits.nofile: 4096 by systemd’s own configuration warn, and the fix passes', async () => {
-    const folder = '/etc/systemd/system.conf.d';
+  test('limits.nofile: a soft limit of 4096 in a drop-in warns, and the fix raises it', async () => {
+    const folder = '/etc/systemd/system/containerd.service.d';
     await during(
       [
-        `mkdir -p ${folder}; printf '[Manager]\\nDefaultLimitNOFILE=4096\\n' > ${folder}/10-slipway-lab.conf; systemctl daemon-reexec`,
-        `rm -f ${folder}/10-slipway-lab.conf ${folder}/90-slipway.conf*; rmdir ${folder} 2>/dev/null; systemctl daemon-reexec`,
+        `mkdir -p ${folder}; printf '[Service]\\nLimitNOFILE=4096:524288\\n' > ${folder}/10-slipway-lab.conf; systemctl daemon-reload`,
+        `rm -f ${folder}/10-slipway-lab.conf ${folder}/zz-slipway.conf*; rmdir ${folder} 2>/dev/null; systemctl daemon-reload`,
       ],
       async () => {
         expect(await outcomeOnLab(openFiles)).toMatchObject({ severity: 'warn', values: { found: 4096 } });
         await fixOnLab('limits.nofile', context, {});
-        expect(await outcomeOnLab(openFiles)).toMatchObject({ state: 'passed', values: { found: 1_048_576 } });
+        expect(await outcomeOnLab(openFiles)).toMatchObject({
+          values: { found: expect.toSatisfy((found: number) => found > 4096) },
+        });
       },
     );
   });

@@ -1,5 +1,8 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
+import { runWith } from '@/lib/runbook/kubernetes/testing/host';
 import { contextOf, judged, testUnreadable } from '../testing';
 import { tuningChecks } from './tuning';
 
@@ -7,16 +10,48 @@ const [openFiles, hugePages, governor, speed] = tuningChecks;
 if (!openFiles || !hugePages || !governor || !speed) throw new Error('four checks are expected');
 
 test.each([
+  [1024, 'warn', 65_536],
   [65_535, 'warn', 65_536],
   [65_536, 'info', 1_000_000],
   [999_999, 'info', 1_000_000],
 ])('limits.nofile: %i is a finding', (found, severity, needed) => {
-  expect(judged(openFiles, `DefaultLimitNOFILE=${found}\n`)).toMatchObject({ severity, values: { found, needed } });
+  expect(judged(openFiles, `soft ${found}\nceiling 1048576\n`)).toMatchObject({ severity, values: { found, needed } });
 });
 
 test('limits.nofile: a million passes, and so does infinity in both of its spellings', () => {
   for (const found of ['1000000', '1048576', 'infinity', '18446744073709551615'])
-    expect(judged(openFiles, `DefaultLimitNOFILE=${found}\n`)).toMatchObject({ state: 'passed' });
+    expect(judged(openFiles, `soft ${found}\nceiling 1048576\n`)).toMatchObject({ state: 'passed' });
+});
+
+const context = contextOf(samplePlan());
+const [host] = context.plan.hosts;
+if (!host) throw new Error('a host is expected');
+
+test('limits.nofile reports the host’s maximum where that is lower, and offers no fix for it', () => {
+  const values = { found: 20_000, cause: 'host' };
+  expect(judged(openFiles, 'soft 1048576\nceiling 20000\n')).toMatchObject({ severity: 'warn', values });
+  expect(openFiles.fix?.script(context, host, values)).toBeNull();
+});
+
+test.each([
+  ['a new host', 'true', 1_048_576],
+  ['an earlier install', 'touch container-runtime', 1024],
+  ['the site’s last drop-in', 'echo LimitNOFILE=9 > a.conf; echo "LimitNOFILE = 4096:524288" > b.conf', 4096],
+])('limits.nofile reads the soft limit of %s', (_, setup, soft) => {
+  const script = openFiles.script(context, host).replace(/\/var\/lib\/slipway\/stamps|\/etc\/systemd\S+\.d/g, '.');
+  const { said } = runWith(
+    { systemctl: 'echo LimitNOFILESoft=1024' },
+    `cd ${mkdtempSync(`${tmpdir()}/limits-`)}\n${setup}\n${script}`,
+  );
+  expect(said).toMatch(new RegExp(`^soft ${soft}\nceiling \\d+\n$`));
+});
+
+test.each([
+  [655_350, 655_350],
+  [1_073_741_816, 1_048_576],
+])('with fs.nr_open at %i, both limits become %i', (most, limit) => {
+  const filter = openFiles.fix?.files?.(context, host, {})[0]?.filter ?? '';
+  expect(runWith({ cat: `echo ${most}` }, filter).said).toBe(`[Service]\nLimitNOFILE=${limit}\n`);
 });
 
 test('thp.mode: the chosen one is the one in brackets', () => {

@@ -1,5 +1,7 @@
 import { runsRainbond } from '@/lib/plan/hosts/host-needs';
+import { containerOpenFiles, openFilesDropIn } from '@/lib/plan/kubernetes/open-files';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { scriptFile } from '@/lib/text/script-file';
 import { finding, notRun, passed, unreadable } from '../../check';
 import { checkScript } from '../../host-script';
 import { everyHost, runsKubernetes } from '../applies';
@@ -11,35 +13,39 @@ const leastFiles = 65_536;
 /** TiUP asks for it, for a database's host, and warns; kubelet's own maxOpenFiles is the same. A remark here, and a warning below `leastFiles`. */
 const goodFiles = 1_000_000;
 
+const limit = { open_files: containerOpenFiles };
+const readLimits = () => checkScript('system/limits.nofile.sh', limit);
+
 const openFiles = hostCheck({
   id: 'limits.nofile',
-  source: 'systemd DefaultLimitNOFILE; TiUP, kubelet maxOpenFiles 1000000',
+  source: 'systemd LimitNOFILE of containerd, fs.nr_open; TiUP, kubelet maxOpenFiles 1000000',
   appliesTo: runsKubernetes,
-  byHand: () => 'systemctl show -p DefaultLimitNOFILE',
+  byHand: () => 'systemctl show -p LimitNOFILESoft containerd; sysctl fs.nr_open',
   tools: ['systemctl'],
-  script: () => 'see_manager; printf "%s\\n" "$manager"',
+  script: readLimits,
   judge: (reading) => {
-    const said = /^DefaultLimitNOFILE=(\d+|infinity)$/m.exec(reading.stdout)?.[1];
-    if (said === undefined) return unreadable(reading);
-    // infinity is what the kernel allows at most, fs.nr_open: 1048576 and more.
-    const found = said === 'infinity' || Number(said) > 2 ** 31 ? 2 ** 31 : Number(said);
-    const values = { found, needed: goodFiles };
-    return found < leastFiles
-      ? finding('warn', { found, needed: leastFiles })
-      : found < goodFiles
-        ? finding('info', values)
-        : passed(values);
+    const [, soft, ceiling] = /^soft (\d+|infinity)\nceiling (\d+)$/m.exec(reading.stdout) ?? [];
+    if (!soft || !ceiling) return unreadable(reading);
+    const found = Math.min(Number(soft === 'infinity' ? ceiling : soft), Number(ceiling));
+    const values = { found, needed: goodFiles, cause: found < Number(ceiling) ? 'unit' : 'host' };
+    if (found < leastFiles) return finding('warn', { ...values, needed: leastFiles });
+    return found < goodFiles ? finding('info', values) : passed(values);
   },
   fix: {
     files: () => [
       {
-        path: '/etc/systemd/system.conf.d/90-slipway.conf',
-        filter: "cat >/dev/null && printf '%s\\n' '[Manager]' DefaultLimitNOFILE=1024:1048576",
+        path: openFilesDropIn,
+        filter: `cat >/dev/null\n${scriptFile('lib/runbook/kubernetes/open-files.sh', limit)}\nopen_files_drop_in`,
       },
     ],
-    script: () => 'systemctl daemon-reexec',
-    verify: () => `found=$(systemctl show -p DefaultLimitNOFILE) && found=\${found#*=}
-[ "$found" = infinity ] || [ "$found" -ge ${goodFiles} ]`,
+    // Only Slipway's unit is known to leave containers running.
+    script: (_context, _host, { cause }) =>
+      cause === 'host'
+        ? null
+        : `systemctl daemon-reload
+[ ! -e /var/lib/slipway/stamps/container-runtime ] || systemctl try-restart containerd`,
+    verify: () => `${readLimits()}
+[ "\${soft:-$open_files}" -ge $((ceiling < open_files ? ceiling : open_files)) ]`,
   },
 });
 
