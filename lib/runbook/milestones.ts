@@ -25,6 +25,7 @@ export type Milestone =
   | 'dns-configured'
   | 'network-ready'
   | 'storage-ready'
+  | 'database-images-ready'
   | 'database-ready'
   /** Rainbond's components answer at the entry. */
   | 'platform-ready'

@@ -1,8 +1,13 @@
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 
-/** As the makers publish them: 8.4 is supported until 2032. */
-export const mysqlImage = 'docker.io/library/mysql:8.4';
-export const proxyImage = 'docker.io/library/haproxy:3.2';
+export type MysqlImages = { mysql: string; proxy: string; pullPolicy: 'IfNotPresent' | 'Never' };
+
+/** Upstream's images: 8.4 is supported until 2032. */
+export const publicImages: MysqlImages = {
+  mysql: 'docker.io/library/mysql:8.4',
+  proxy: 'docker.io/library/haproxy:3.2',
+  pullPolicy: 'IfNotPresent',
+};
 
 export const databaseNamespace = 'slipway-database';
 /** The Service that leads to the primary. */
@@ -35,7 +40,7 @@ export const ownMysqlTraits = (servers: (plan: Plan) => number) => ({
   forRainbond: () => ({ ...rainbondAccount, host: `@{output:${addressOutput}}`, port: 3306 }),
   // On every host: one that lost the role still has its copy.
   hostData: () => ({ kind: 'database' as const, paths: ['/var/lib/slipway/mysql'] }),
-  images: () => [mysqlImage, proxyImage],
+  images: () => [publicImages.mysql, publicImages.proxy],
   privateNamespace: { name: databaseNamespace, clients: ['rbd-system'], services: ['mysql'] },
   // Its image is built on Oracle Linux 9.
   needsX86v2: isServer,

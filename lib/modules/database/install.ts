@@ -8,12 +8,23 @@ import type { ServiceTarget } from '@/lib/runbook/service-target';
 import { file, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
-import { addressOutput, databaseNamespace, memberLabel, rainbondAccount, serviceName } from './in-cluster';
+import { onExistingCluster } from '../of-plan';
+import {
+  addressOutput,
+  databaseNamespace,
+  memberLabel,
+  publicImages,
+  rainbondAccount,
+  serviceName,
+} from './in-cluster';
 import { type Member, sumMark } from './manifests';
 import { rainbondWrites } from './proof';
 
 const replicationPassword = 'mysql-replication';
 const functions = scriptFile('lib/modules/database/mysql.sh');
+const digests = scriptFile('lib/modules/database/image-digests.sh', {
+  image_tags: `${publicImages.mysql} ${publicImages.proxy}`,
+});
 
 /** What a group and a pair differ in. */
 type Servers = {
@@ -43,10 +54,21 @@ as_wanted() {
   [ "$(kubectl -n ${databaseNamespace} get configmap mysql -o 'jsonpath={.metadata.annotations.${sumMark.replaceAll('.', '\\.')}}' 2>/dev/null)" = ${sum} ] || { echo 'MySQL is not installed, or its manifest is outdated'; return 1; }
   rolled_out mysql && rolled_out mysql-proxy && ${isClosed(target.plan) ? 'rolled_out mysql-relay && ' : ''}${own.whole}
 }`;
+  const byDigest = onExistingCluster(target.plan);
+  const apply = byDigest
+    ? `${digests}
+apply_pinned ${manifests}${own.applied}
+${state}
+${waitFor}
+# on a first install, the digests are known only now
+wait_for 1800 '${own.called}' as_wanted
+apply_pinned ${manifests}`
+    : `kubectl apply -f ${manifests}${own.applied}`;
+  const pinned = byDigest ? `\n${digests}\nimages_pinned || exit 1` : '';
   return clusterStep(target, {
     action,
     phase: 'database',
-    needs: after('cluster-ready', 'network-ready'),
+    needs: after('cluster-ready', 'network-ready', 'database-images-ready'),
     files: [
       file(manifests, '0644', text),
       file(
@@ -61,16 +83,16 @@ stringData: {replication: "@{secret:${replicationPassword}|json}", rainbond: "@{
     ],
     observe: `${state}
 command -v kubectl >/dev/null || exit 1
-as_wanted >/dev/null 2>&1 || exit 1`,
+as_wanted >/dev/null 2>&1 || exit 1${pinned}`,
     act: `${own.before ?? ''}kubectl create namespace ${databaseNamespace} --dry-run=client -o yaml | kubectl apply -f - >/dev/null
 kubectl label --overwrite nodes ${members.map(({ name }) => quote(name)).join(' ')} ${memberLabel}=true
 kubectl apply -f ${secret}
-kubectl apply -f ${manifests}${own.applied}`,
+${apply}`,
     verify: `${state}
 ${waitFor}
 # a new member copies all data first, then the others start again one by one
 wait_for 1800 '${own.called}' as_wanted
-as_wanted`,
+as_wanted${pinned}`,
     outputs: [
       {
         id: addressOutput,
@@ -78,7 +100,7 @@ as_wanted`,
         read: `kubectl -n ${databaseNamespace} get service ${serviceName} -o 'jsonpath={.spec.clusterIP}'`,
       },
     ],
-    deadlineSeconds: { act: own.actSeconds, verify: 1830 },
+    deadlineSeconds: { act: own.actSeconds + (byDigest ? 1800 : 0), verify: 1830 },
     estimateSeconds: 60,
   });
 }

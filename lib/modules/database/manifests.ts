@@ -1,6 +1,6 @@
 import { sha256 } from '@/lib/runbook/sha256';
 import { scriptFile } from '@/lib/text/script-file';
-import { databaseNamespace, memberLabel, mysqlImage, proxyImage, rolePort, serviceName } from './in-cluster';
+import { databaseNamespace, type MysqlImages, memberLabel, rolePort, serviceName } from './in-cluster';
 
 /** Of what the manifests are. */
 export const sumMark = 'slipway.io/manifest-sha256';
@@ -54,7 +54,7 @@ const relayMount = `
  * The host firewall closes MySQL's ports to all pods, because it can't tell them apart. So the proxy, which a NetworkPolicy protects, passes
  * connections through a Unix socket to this relay on the host's network.
  */
-const relay = `---
+const relay = (images: MysqlImages) => `---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: mysql-relay, namespace: ${databaseNamespace}}
@@ -73,8 +73,8 @@ spec:
       tolerations: [{operator: Exists}]
       containers:
       - name: relay
-        image: ${proxyImage}
-        imagePullPolicy: IfNotPresent
+        image: ${images.proxy}
+        imagePullPolicy: ${images.pullPolicy}
         command: [haproxy, -W, -db, -f, /etc/slipway/relay.cfg]
         # root owns the socket's folder
         securityContext: {runAsUser: 0, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
@@ -93,7 +93,12 @@ const indented = (text: string, by: number) =>
     .join('\n');
 
 /** What a group and a pair differ in: further lines of my.cnf, what starts a server and what runs beside it, and a statement before it stops. */
-type Own = { settings: string; files: { 'start.sh': string; 'keeper.sh': string }; leave?: string };
+type Own = {
+  images: MysqlImages;
+  settings: string;
+  files: { 'start.sh': string; 'keeper.sh': string };
+  leave?: string;
+};
 
 /**
  * Servers on the hosts' own network, whose data stay on their hosts, and on every node a proxy to the one that writes. Every change starts
@@ -118,6 +123,7 @@ function manifestText(
   relayed: boolean,
   serverSum: string,
 ): string {
+  const { images } = own;
   const proxies = relayed
     ? {
         'haproxy.cfg': `${proxyDefaults}\n  bind :3306\n  server relay unix@${relaySocket}\n`,
@@ -140,8 +146,8 @@ function manifestText(
         - {name: REPLICATION_PASSWORD, valueFrom: {secretKeyRef: {name: mysql, key: replication}}}`;
   const container = (name: string, script: string, more: string) => `
       - name: ${name}
-        image: ${mysqlImage}
-        imagePullPolicy: IfNotPresent
+        image: ${images.mysql}
+        imagePullPolicy: ${images.pullPolicy}
         command: [bash, /etc/slipway/${script}]
         env:${environment}
         ${more}
@@ -184,8 +190,8 @@ spec:
           periodSeconds: 5${leave}`,
       )}${container('keeper', 'keeper.sh', 'resources: {requests: {cpu: 20m, memory: 32Mi}}')}
       - name: role
-        image: ${proxyImage}
-        imagePullPolicy: IfNotPresent
+        image: ${images.proxy}
+        imagePullPolicy: ${images.pullPolicy}
         command: [bash, /etc/slipway/role.sh]
         env: [{name: ROLE_PORT, value: "${rolePort}"}]
         resources: {requests: {cpu: 10m, memory: 16Mi}}
@@ -214,8 +220,8 @@ spec:
       tolerations: [{operator: Exists}]
       containers:
       - name: proxy
-        image: ${proxyImage}
-        imagePullPolicy: IfNotPresent
+        image: ${images.proxy}
+        imagePullPolicy: ${images.pullPolicy}
         command: ${proxyCommand}
         ports: [{containerPort: 3306}]
         readinessProbe: {tcpSocket: {port: 3306}, periodSeconds: 2}
@@ -224,7 +230,7 @@ spec:
         - {name: files, mountPath: /etc/slipway}${relayed ? relayMount : ''}
       volumes:
       - {name: files, configMap: {name: mysql}}${relayed ? relayVolume : ''}
-${relayed ? relay : ''}---
+${relayed ? relay(images) : ''}---
 # each node's clients use the proxy of that node: none waits for a node that is gone
 apiVersion: v1
 kind: Service

@@ -1,4 +1,4 @@
-import { hasOwnMysql, mysqlImage } from '@/lib/modules/database/in-cluster';
+import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import { networkOf } from '@/lib/modules/of-plan';
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
 import type { Layout, Target } from '@/lib/runbook/context';
@@ -41,7 +41,7 @@ function parametersOf({ plan, hosts, endpoint }: Layout, probe: ProbeName): Scri
     case 'api':
       return { api_url: `https://${endpoint.address}:${endpoint.port}` };
     case 'database':
-      return { client_image: hasOwnMysql(plan) ? mysqlImage : '' };
+      return { own_mysql: Number(hasOwnMysql(plan)) };
     case 'volume':
       return { storage_class: storage?.name ?? '', access_mode: storage?.shared ? 'ReadWriteMany' : 'ReadWriteOnce' };
     case 'registry':

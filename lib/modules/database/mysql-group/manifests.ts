@@ -1,4 +1,5 @@
 import { scriptFile } from '@/lib/text/script-file';
+import { publicImages } from '../in-cluster';
 import { type Member, mysqlManifests } from '../manifests';
 
 /** Sorted, so that a successor with the same address changes nothing, wherever it is in the plan. */
@@ -12,12 +13,19 @@ export const keeperFiles = (members: readonly Member[]) => ({
 });
 
 /** Why each setting is as it is: docs/develop/decisions/010-mysql-group.md. */
-export const groupManifests = (members: readonly Member[], port: number, group: string, relayed = false) => {
+export const groupManifests = (
+  members: readonly Member[],
+  port: number,
+  group: string,
+  relayed = false,
+  images = publicImages,
+) => {
   const addresses = addressesOf(members);
   return mysqlManifests(
     addresses,
     port,
     {
+      images,
       leave: 'STOP GROUP_REPLICATION',
       files: keeperFiles(members),
       settings: `loose_sql_generate_invisible_primary_key = ON

@@ -6,6 +6,7 @@ import { scriptFile } from '@/lib/text/script-file';
 import type { Steps } from '../../module';
 import { memberLabel } from '../in-cluster';
 import { membersOf, mysqlSteps } from '../install';
+import { mysqlImagesOf } from '../private-images';
 import { groupManifests } from './manifests';
 import { migrationSteps } from './migration/steps';
 
@@ -24,7 +25,13 @@ const steps: Steps<'database', 'mysql-group'> = (target, { port }) => {
   const group = mysqlSteps(target, {
     action: 'mysql-group',
     members,
-    manifests: groupManifests(members, port, groupName(target.plan.name), isClosed(target.plan)),
+    manifests: groupManifests(
+      members,
+      port,
+      groupName(target.plan.name),
+      isClosed(target.plan),
+      mysqlImagesOf(target.plan),
+    ),
     functions: `\n${former}`,
     before: `${former}\nrefuse_second_group\n`,
     // A former member may be needed for the majority until its successor has the data.

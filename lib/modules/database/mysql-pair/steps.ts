@@ -5,6 +5,7 @@ import { serversOf } from '../../of-plan';
 import { memberLabel } from '../in-cluster';
 import { membersOf, mysqlSteps } from '../install';
 import { mysqlManifests } from '../manifests';
+import { mysqlImagesOf } from '../private-images';
 import { pairPort } from './traits';
 
 const folder = 'lib/modules/database/mysql-pair';
@@ -35,6 +36,7 @@ const steps: Steps<'database', 'mysql-pair'> = (target, { replication }) => {
       members.map(({ address }) => address),
       pairPort,
       {
+        images: mysqlImagesOf(target.plan),
         settings: settings(waits),
         files: {
           'start.sh': scriptFile(`${folder}/start.sh`),

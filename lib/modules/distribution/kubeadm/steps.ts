@@ -7,6 +7,7 @@ import { registryMirrors } from '@/lib/runbook/kubernetes/registry-mirrors';
 import { registryTrust } from '@/lib/runbook/rainbond/registry';
 import type { Step } from '@/lib/runbook/runbook';
 import { stepId } from '@/lib/runbook/step';
+import { withPrivateImages } from '../../database/private-images';
 import type { DistributionSteps } from '../../module';
 import { apiServerFiles, encryptionKey } from './api-server-files';
 import { applySettings } from './apply-settings';
@@ -27,12 +28,18 @@ function registriesOf(context: Context, host: Target): Step[] {
   return [mirrors, trust].flatMap((each) => each ?? []);
 }
 
+function imagesOf(context: Context, host: Target): Step[] {
+  const imports = importImages(context, host);
+  if (context.etcdHosts.includes(host)) return imports;
+  return withPrivateImages(context.plan, imports, registryMirrors(context, host));
+}
+
 const steps: DistributionSteps = {
   onHost: (context, host) => [
     containerRuntime(context, host),
     ...registriesOf(context, host),
     kubelet(context, host),
-    ...importImages(context, host),
+    ...imagesOf(context, host),
     ...apiServerFiles(context, host),
   ],
   begin: (context) => [

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Inserts a row from a pod in Rainbond's namespace, with the address and login of Rainbond's console.
-: "${client_image?has mysql; empty for the image of the console}"
+: "${own_mysql?1: use the client in the image of the MySQL that Slipway runs; 0: in that of the console}"
 . lib/runbook/rainbond/console-sql.sh
 
 of_console() { kubectl -n rbd-system get deployment rbd-app-ui -o "jsonpath={.spec.template.spec.$1}"; }
@@ -8,7 +8,11 @@ stop_database_probe() { kubectl -n rbd-system delete pod slipway-drill-database 
 
 database_start() {
   local container='containers[?(@.name=="rbd-app-ui")]' image variables logins
-  image=${client_image:-$(of_console "$container.image")}
+  if [ "$own_mysql" = 1 ]; then
+    image=$(kubectl -n slipway-database get daemonset mysql -o 'jsonpath={.spec.template.spec.containers[0].image}')
+  else
+    image=$(of_console "$container.image")
+  fi
   variables=$(of_console "$container.env")
   logins=$(of_console imagePullSecrets)
   database_remove
