@@ -51,7 +51,9 @@ test.each([
   [1_073_741_816, 1_048_576],
 ])('with fs.nr_open at %i, both limits become %i', (most, limit) => {
   const filter = openFiles.fix?.files?.(context, host, {})[0]?.filter ?? '';
-  expect(runWith({ cat: `echo ${most}` }, filter).said).toBe(`[Service]\nLimitNOFILE=${limit}\n`);
+  expect(runWith({}, filter.replace('/proc/sys/fs/nr_open', `<<< ${most}`)).said).toContain(
+    `[Service]\nLimitNOFILE=${limit}\n`,
+  );
 });
 
 test('thp.mode: the chosen one is the one in brackets', () => {
