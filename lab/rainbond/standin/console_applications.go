@@ -1,10 +1,12 @@
-// The console's applications: components from an image, with one port and one volume.
+// The console's applications: stateless and stateful components from an image, with one port and one volume.
 package main
 
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -21,8 +23,11 @@ var applicationRoutes = []consoleRoute{
 	{"PUT " + componentPath + "buildsource", false, changing(func(r *request, c object) {
 		c["image"] = str(r.json, "image")
 	})},
+	{"PUT " + componentPath + "deploytype", false, changing(setType)},
+	{"POST " + componentPath + "envs", false, changing(addVariable)},
+	{"POST " + componentPath + "horizontal", false, changing(scale)},
 	{"POST " + componentPath + "ports", false, changing(func(r *request, c object) {
-		c["port"], c["inner"] = r.json["port"], r.json["is_inner_service"]
+		c["port"], c["protocol"], c["inner"] = r.json["port"], r.json["protocol"], r.json["is_inner_service"]
 	})},
 	{"POST " + componentPath + "volumes", false, changing(func(r *request, c object) {
 		c["volume"] = object{"name": r.json["volume_name"], "path": r.json["volume_path"], "gib": r.json["volume_capacity"]}
@@ -139,6 +144,39 @@ func createComponent(r *request) object {
 	spec, _ := json.Marshal(object{"id": id, "alias": alias, "namespace": r.parts[0], "application": applications[0][0], "name": r.json["k8s_component_name"]})
 	r.sql("INSERT INTO tenant_service (service_alias, group_id, spec) VALUES (?, ?, ?)", alias, group, string(spec))
 	return bean(object{"service_id": id, "service_alias": alias})
+}
+
+func setType(r *request, c object) {
+	method := str(r.json, "extend_method")
+	if !slices.Contains([]string{"stateless_singleton", "stateless_multiple", "state_singleton", "state_multiple"}, method) {
+		panic(refusal{400, "do not support service type"})
+	}
+	c["type"] = method
+}
+
+func addVariable(r *request, c object) {
+	name, scope := str(r.json, "attr_name"), str(r.json, "scope")
+	if name == "" || (scope != "inner" && scope != "outer") {
+		panic(refusal{400, "params error"})
+	}
+	c["env"] = append(items(c, "env"), object{"name": name, "value": str(r.json, "attr_value")})
+}
+
+func scale(r *request, c object) {
+	replicas := num(r.json, 0, "new_node")
+	if replicas == 0 {
+		panic(refusal{400, "node is null"})
+	}
+	if replicas > 1 && strings.HasSuffix(str(c, "type"), "_singleton") {
+		panic(refusal{409, "singleton component, do not allow"})
+	}
+	// The real console also reports success, and changes nothing, for a component that isn't in the region yet.
+	if c["complete"] != true {
+		return
+	}
+	if c["replicas"] = replicas; c["version"] != nil {
+		r.mustCallRegion(507, "component error", "POST", "/v2/scale", c)
+	}
 }
 
 func openPort(r *request, c object) {
