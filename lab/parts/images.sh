@@ -13,6 +13,14 @@ add_image() {
     '{Config: $config, RepoTags: $tags, Layers: [$layer + ".tar"]}' >> "$stage/list"
   mv "$stage/c.json" "$stage/$config"
 }
+add_busybox() { # ROOT BASE
+  local packages applet
+  packages=$(packages_folder "$2" busybox busybox-static) || exit 1
+  mkdir -p "$1/bin"
+  dpkg-deb --fsys-tarfile "$packages"/busybox-static_*.deb | tar -xO --wildcards '*/bin/busybox' > "$1/bin/busybox" || die 'cannot unpack BusyBox'
+  chmod 755 "$1/bin/busybox"
+  for applet in $("$1/bin/busybox" --list); do [ -e "$1/bin/$applet" ] || ln -s busybox "$1/bin/$applet"; done
+}
 pack_images() { # STAGE OUTPUT
   jq -sc . "$1/list" > "$1/manifest.json"
   rm "$1/list"

@@ -28,11 +28,9 @@ rainbond_images() {
 
 standin_config='{"Entrypoint": ["/standin"], "Env": ["PATH=/bin:/"], "Labels": {"slipway.lab": "test double of Rainbond"}}'
 
-# What installers use in the console's pod: a shell, and the stand-in as mysql and python
-add_console_tools() { # ROOT
-  mkdir "$1/bin"
-  cp -L /bin/sh "$1/bin/"
-  ldd /bin/sh | grep -o '/[^ ]*' | xargs cp -L --parents -t "$1"
+# The one image is also alpine:3, which has BusyBox, and the console's, in which installers use mysql and python.
+add_tools() { # ROOT BASE
+  add_busybox "$1" "$2"
   ln -s /standin "$1/bin/mysql"
   ln -s /standin "$1/bin/python"
 }
@@ -58,7 +56,8 @@ make_rainbond() {
     rm -rf "$t"
     mkdir -p "$t/out/charts" "$t/out/images" "$t/root/tmp"
     go_build "$here/rainbond/standin" "$t/root/standin" || die 'the stand-in for Rainbond does not build'
-    add_console_tools "$t/root"
+    base=$(make_base) || exit 1
+    add_tools "$t/root" "$base"
     pack "$t/root" > "$t/layer.tar"
     mkdir "$t/stage"
     add_image "$t/layer.tar" "$t/stage" "$standin_config" <<< "$standin_image"
@@ -69,7 +68,7 @@ make_rainbond() {
       rainbond_images "$v" | add_image "$t/layer.tar" "$t/stage" "$standin_config"
       pack_images "$t/stage" "$t/out/images/rainbond-$v.tar.zst"
     done
-    base=$(make_base) && database=$(make_database "$base") || exit 1
+    database=$(make_database "$base") || exit 1
     cp "$database"/images/*.tar.zst "$t/out/images/"
     for chart in rainbond rainbond-cluster; do
       mkdir -p "$t/chart"
