@@ -58,8 +58,7 @@ export function rainbondBuildSettings(target: RainbondTarget): Step | null {
   const mirrors = mirrorList(plan);
   const policy = policies ? buildPolicy(plan) : { objects: [], expected: [] };
   const objects = [...mirrors, ...policy.objects];
-  // Without the API version, which a Kubernetes upgrade changes.
-  const digest = sha256(JSON.stringify([objects.map(({ apiVersion: _, ...rest }) => rest), !proxy])).slice(0, 16);
+  const digest = sha256(JSON.stringify([objects, !proxy])).slice(0, 16);
   const manifest = objects
     .map((each) =>
       stringify({ ...each, metadata: { ...each.metadata, labels: { [label]: digest } } }, { lineWidth: 0 }),
