@@ -109,6 +109,12 @@ const choices: [string, (plan: Plan) => void][] = [
     },
   ],
   [
+    'Internet access for applications',
+    (plan) => {
+      plan.rainbond = rainbondSchema.parse({ kind: '6.x', internetAccess: { kind: 'direct' } });
+    },
+  ],
+  [
     'IPVS',
     (plan) => {
       plan.kubernetes.overrides.kubeadm =

@@ -13,7 +13,7 @@ import zh from '@/messages/zh/checks-supply.json';
 import { preflightFindings } from '../../findings';
 import { planSha256 } from '../../plan-sha256';
 import type { ProbeSession } from '../../probe';
-import type { Report, Result } from '../../result';
+import { type Report, type Result, resultSchema } from '../../result';
 import { internetProbe } from './probe';
 
 const portOf = (server: Server) => (server.address() as AddressInfo).port;
@@ -45,7 +45,7 @@ async function run(plan: Plan, resolves: RegExp, prefix = '') {
   const probe = internetProbe({ hub: `https://${prefix}hub.test`, rainbond: `https://${prefix}rainbond.test` });
   const results: Result[] = [];
   const emit: ProbeSession['emit'] = (check, { name }, outcome) =>
-    results.push({ check, host: name, at: 0, tookMs: 0, ...outcome });
+    results.push(resultSchema.parse({ check, host: name, at: 0, tookMs: 0, ...outcome }));
   await probe.run({
     context: { plan, facts: {}, bundle: null },
     hosts: plan.hosts,
@@ -71,7 +71,7 @@ test('nothing is contacted for a plan without Internet access, or without the fi
   for (const access of [{ kind: 'none' }, undefined]) expect((await run(planOf(access), /./)).states).toEqual([]);
 });
 
-test('passes with direct access, and through a proxy with a login', async () => {
+test('internet.access: passes with direct access, and through a proxy with a login', async () => {
   expect((await run(planOf(direct), /./)).states).toEqual(allPassed);
   expect((await run(planOf(proxy), /proxy/)).states).toEqual(allPassed);
 });
@@ -92,7 +92,7 @@ test('there is no fix if only some hosts lack access', async () => {
   expect(await run(planOf(direct), /node-[12]/)).toMatchObject({ finding: { hosts: ['node-3'] }, fixed: undefined });
 });
 
-test('tells an unreachable proxy from a wrong password and a denied request', async () => {
+test('internet.access: tells an unreachable proxy from a wrong password and a denied request', async () => {
   expect((await run(planOf(proxy), /^$/)).finding?.values.problem).toBe('proxy');
   expect((await run(planOf({ ...proxy, credential: 'wrong' }), /proxy/)).finding?.values.problem).toBe('login');
   expect((await run(planOf(proxy), /proxy/, 'denied.')).finding?.values.problem).toBe('denied');
