@@ -37,11 +37,17 @@ const withNfsClient = { LAB_VM_PACKAGES: 'nfs-common' };
 export const scenarios: Scenario[] = [
   {
     name: 'smoke',
-    about: 'the first template online, an application with data, one host killed under writes',
+    about: 'the first template online, the reference application, PostgreSQL’s host killed under writes',
     command: spec('smoke'),
     minutes: 12,
     golden: ['rainbond-three-hosts', 'confirm-host-off'],
-    paths: ['e2e/smoke/**', 'lab/rainbond/**', 'lib/runbook/rainbond/**', ...operation('install', 'confirm-host-off')],
+    paths: [
+      'e2e/smoke/**',
+      'lab/reference-app/**',
+      'lab/rainbond/**',
+      'lib/runbook/rainbond/**',
+      ...operation('install', 'confirm-host-off'),
+    ],
   },
   {
     name: 'drill',
@@ -74,10 +80,11 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'rainbond-stand-in',
-    about: 'the stand-in against recordings of the real Rainbond, and the console’s setup against the stand-in',
-    command: ['hosts', 'lab/rainbond'],
+    about:
+      'the stand-in against recordings of the real Rainbond, the console’s setup, and the reference application’s images',
+    command: ['hosts', 'lab/rainbond', 'lab/reference-app'],
     minutes: 2,
-    paths: ['lab/rainbond/**'],
+    paths: ['lab/rainbond/**', 'lab/reference-app/**', 'lab/parts/reference-app.sh'],
   },
   {
     name: 'checks',
