@@ -1,9 +1,12 @@
 import { expect, type Page, test } from '@playwright/test';
-import { outageMs, startPolling } from '../bench/parts/outage';
+import { outageMs, type Polling, slowestRequestMs, startPolling } from '../bench/parts/outage';
+import { applicationOutage } from '../lib/plan/availability/application-outage';
 import { receiveAlerts } from './smoke/alerts';
+import { expectDatabaseProcess, expectPlanToleration } from './smoke/applications';
 import { expectClosed } from './smoke/closed';
 import { expectEncryptionAndAudit, expectMetrics, expectSpreadAndBudgets } from './smoke/failover';
 import { expectGatewayFailover } from './smoke/gateway';
+import { expectVolumePreparation } from './smoke/new-volumes';
 import { type Application, type Login, loginOf, registrationIsClosed, signIn } from './smoke/ready';
 import {
   expectApplicationsOnPlanStorage,
@@ -11,6 +14,7 @@ import {
   expectRainbondClaims,
   lowerCpuRequests,
 } from './smoke/storage';
+import { confirmHostOff, expectBackInService, expectRefusedWhileRunning } from './testing/confirm-host-off';
 import { type RunningConsole, startConsole } from './testing/console';
 import { expectNoSecrets, startedUnits } from './testing/install-traces';
 import {
@@ -22,29 +26,41 @@ import {
   planAddress,
   review,
   saved,
+  signIn as signInToSlipway,
   templateForLab,
 } from './testing/journey';
-import { type LabFacts, lab, labName } from './testing/lab';
+import { type LabFacts, lab } from './testing/lab';
 import { type LabUpstream, labUpstream, toUpstream } from './testing/lab-upstream';
 import { picture } from './testing/looks';
 import { giveAllDuties, startWriters } from './testing/lost-host';
-import { expectAsModelled } from './testing/model';
+import { expectAsModelled, exportedPlan } from './testing/model';
+import { livePods, placeOnePod } from './testing/placement';
 import {
   applicationVip,
   bundleWithRainbond,
   choose,
   noCause,
   rainbondRuns,
+  recovered,
   sharedClass,
   storageForRainbond,
 } from './testing/rainbond';
 import { askRegion } from './testing/rainbond-in-use';
+import {
+  databasePod,
+  defaultConnectMs,
+  deployReferenceApp,
+  patientVisitor,
+  type ReferenceApp,
+  startOrdering,
+} from './testing/reference-app';
 import { endsWell, expectWholeLog } from './testing/run-log';
-import { nothingLost } from './testing/writer';
+import { nothingLost, type Writer } from './testing/writer';
 
 /**
- * The main job, and CI's one cluster: the first template on three bare hosts, online, with one press of Install. Then an application is
- * deployed through Rainbond, and answers with its data after its host was killed. All is checked from outside the product.
+ * The main job, and CI's one cluster: the first template on three bare hosts, online, with one press of Install. Then the reference
+ * application is deployed through Rainbond, and PostgreSQL's host is killed under writes. All is checked from outside the product.
+ * On a kept cluster, `-g @failover` selects the host failure and the deployments that it needs.
  */
 test.describe.configure({ mode: 'serial' });
 
@@ -55,6 +71,9 @@ const nodes = names.map(nodeOf);
 /** Far more than an install takes: a slow machine is no fault of it. */
 const mostMinutes = 30;
 const word = `written-${Date.now()}`;
+/** The plan's address on a cluster that SLIPWAY_E2E_KEEP left running. Tests that install are then skipped. */
+const kept = process.env.SLIPWAY_E2E_PLAN;
+const installTest = kept ? test.skip : test;
 
 let facts: LabFacts;
 let upstream: LabUpstream;
@@ -65,24 +84,47 @@ let login: Login;
 let shop: Application;
 /** Without a volume, so that its deployment doesn't wait for storage. */
 let probe: Application;
+let orders: ReferenceApp;
+let ordering: Writer;
+let polling: Polling;
 let lostName: string;
+/** The lab's name of a host that survives. */
+let stays: string;
+let killed: number;
 let alerts: Awaited<ReturnType<typeof receiveAlerts>>;
 
+const slipwayUrl = () => new URL(page.url()).origin;
+const planId = () => planAddress(page).split('/').at(-1) ?? '';
+const since = (start: number) => `${((Date.now() - start) / 1000).toFixed(0)} s`;
+
 test.beforeAll(async ({ browser }) => {
-  await bundleWithRainbond('mysql');
-  const fresh = await lab.fresh(3);
-  facts = { ...fresh, hosts: fresh.hosts.map((host, index) => ({ ...host, name: names[index] ?? host.name })) };
-  upstream = await labUpstream(facts);
-  running = await startConsole(toUpstream);
+  if (!kept) {
+    await bundleWithRainbond('mysql');
+    await lab.run('reference-app');
+  }
+  const found = await (kept ? lab.facts(3) : lab.fresh(3));
+  facts = { ...found, hosts: found.hosts.map((host, index) => ({ ...host, name: names[index] ?? host.name })) };
   page = await browser.newPage();
   errors = pageErrors(page);
+  if (kept) {
+    await signInToSlipway(page, new URL(kept).origin);
+    await page.goto(kept);
+    login = await loginOf(page, slipwayUrl(), planId());
+    return;
+  }
+  upstream = await labUpstream(facts);
+  running = await startConsole(toUpstream);
 });
-test.afterAll(() => {
-  alerts?.close();
-  return lab.end(running, page, upstream);
+test.afterAll(async () => {
+  try {
+    await polling?.stop();
+    await alerts?.close();
+  } finally {
+    if (!kept) await lab.end(running, page, upstream);
+  }
 });
 
-test('the first template takes three addresses and two free ones, and nothing blocks it', async () => {
+installTest('the first template takes three addresses and two free ones, and nothing blocks it', async () => {
   await createOwner(page, running.ownerLink);
   await templateForLab(page, facts, 'smoke', applicationVip(facts), upstream);
   await openStep(page, 'Rainbond');
@@ -95,9 +137,10 @@ test('the first template takes three addresses and two free ones, and nothing bl
   await field(page, 'storage.name').fill(sharedClass);
   await saved(page);
   await expect(page.getByText(/blocking finding/)).toHaveCount(0);
+  console.log(`SLIPWAY_E2E_PLAN=${planAddress(page)} SLIPWAY_DATA=${running.dataDir}`);
 });
 
-test('one press of Install is enough, although Slipway is killed meanwhile', async () => {
+installTest('one press of Install is enough, although Slipway is killed meanwhile', async () => {
   test.setTimeout((mostMinutes + 20) * 60_000);
   await review(page);
   await picture(page, 'lab-review-en-light');
@@ -107,25 +150,25 @@ test('one press of Install is enough, although Slipway is killed meanwhile', asy
   await running.kill();
   await running.restart();
   await rainbondRuns(page, mostMinutes);
-  console.log(`three bare hosts and Rainbond: ${((Date.now() - pressed) / 1000).toFixed(0)} s`);
+  console.log(`three bare hosts and Rainbond: ${since(pressed)}`);
   await expectWholeLog(page);
 });
 
-test('the last page says where the console is, the login works, and strangers can’t register', async () => {
+installTest('the last page says where the console is, the login works, and strangers can’t register', async () => {
   const url = `http://${applicationVip(facts)}:7070`;
   const card = page.getByRole('region', { name: 'Rainbond console' });
   await expect(card.getByRole('link', { name: url })).toHaveAttribute('href', url);
   await picture(page, 'lab-installed-en-light');
   expect((await fetch(url)).status).toBe(200);
-  login = await loginOf(page, running.url, planAddress(page).split('/').at(-1) ?? '');
+  login = await loginOf(page, running.url, planId());
   expect((await page.content()).includes(login.password)).toBe(false);
   await signIn(applicationVip(facts), login);
   expect(await registrationIsClosed(applicationVip(facts))).toBe(true);
 });
 
-test('no secret is left on the hosts or in the log', () => expectNoSecrets(page, facts, [login.password]));
+installTest('no secret is left on the hosts or in the log', () => expectNoSecrets(page, facts, [login.password]));
 
-test('a second install changes nothing', async () => {
+installTest('a second install changes nothing', async () => {
   const before = await startedUnits(facts);
   await page.goto(`${planAddress(page)}/review`);
   await install(page);
@@ -133,8 +176,9 @@ test('a second install changes nothing', async () => {
   expect(await startedUnits(facts)).toEqual(before);
 });
 
-test('a stale gateway loses the virtual IP, is reported, and is repaired by an install', () =>
-  expectGatewayFailover(page, facts));
+installTest('a stale gateway loses the virtual IP, is reported, and is repaired by an install', () =>
+  expectGatewayFailover(page, facts),
+);
 
 test('the region’s API answers at the entry to the certificate of region-config, and to nobody without', async () => {
   expect(await askRegion('node1')).toEqual({
@@ -144,24 +188,13 @@ test('the region’s API answers at the entry to the certificate of region-confi
   expect(await askRegion('node1', false)).toMatchObject({ said: '' });
 });
 
-/** `host=True` for each ready pod of a component. */
-const podsOf = async (component: string, node = 'node1') =>
-  (
-    await lab.kubectl(
-      node,
-      `-n rbd-system get pods -l name=${component} -o 'jsonpath={range .items[*]}{.spec.nodeName}={.status.conditions[?(@.type=="Ready")].status} {end}'`,
-    )
-  )
-    .trim()
-    .split(' ');
-
 test('the console runs twice, on two hosts', async () => {
-  const on = await podsOf('rbd-app-ui');
-  expect(on).toEqual([expect.stringMatching(/=True$/), expect.stringMatching(/=True$/)]);
-  expect(new Set(on).size).toBe(2);
+  const pods = await livePods('node1', 'name=rbd-app-ui', 'rbd-system');
+  expect(pods.map(({ ready }) => ready)).toEqual([true, true]);
+  expect(new Set(pods.map(({ host }) => host)).size).toBe(2);
 });
 
-test('an application with a volume is deployed through Rainbond, and stores a word', async () => {
+test('an application with a volume is deployed through Rainbond, and stores a word @failover', async () => {
   const rainbond = await signIn(applicationVip(facts), login);
   shop = await rainbond.deploy('shop');
   probe = await rainbond.deploy('probe', { volume: false });
@@ -169,7 +202,20 @@ test('an application with a volume is deployed through Rainbond, and stores a wo
   expect(await shop.read()).toBe(word);
 });
 
-test('its volume is on the plan’s storage', () => expectApplicationsOnPlanStorage());
+test('the reference application is deployed through Rainbond, and PostgreSQL starts on a new volume @failover', async () => {
+  const began = Date.now();
+  orders = await deployReferenceApp(await signIn(applicationVip(facts), login), applicationVip(facts));
+  console.log(`the reference application was pushed and deployed in ${since(began)}`);
+});
+
+test('PostgreSQL runs as a non-root user, with a server’s limit of open files', () => expectDatabaseProcess());
+
+test('applications get the plan’s toleration', async () =>
+  expectPlanToleration((await exportedPlan(page)).kubernetes.applicationFailoverSeconds));
+
+test('their volumes are on the plan’s storage', () => expectApplicationsOnPlanStorage());
+
+test('pods with volumes get the init container that prepares them', () => expectVolumePreparation());
 
 test('Rainbond’s claims are on it too', () => expectRainbondClaims());
 
@@ -191,51 +237,91 @@ test('the cluster page finds nothing wrong', async () => {
   await picture(page, 'lab-smoke-cluster-en-light', { fullPage: true });
 });
 
-test('the application’s host is killed under writes: nothing is lost, deploying works again, and the application answers with its data', async () => {
-  lostName = await lab.kubectl(
-    'node1',
-    `get pods -l service_alias=${shop.alias} -o 'jsonpath={.items[0].spec.nodeName}'`,
-  );
+test('a running host can’t be confirmed as off', () => expectRefusedWhileRunning(page, planAddress(page), 'web-b'));
+
+test('PostgreSQL’s host is killed under writes: the platform loses nothing, and deploying works again @failover', async () => {
+  const entry = applicationVip(facts);
+  lostName = (await livePods('node1', orders.database))[0]?.host ?? '';
   const lost = nodeOf(lostName);
-  const [stays = ''] = facts.hosts.map(labName).filter((name) => name !== lost);
+  stays = nodes.find((node) => node !== lost) ?? '';
   // rbd-mq runs once, and every deployment needs it.
-  const others = names.filter((name) => name !== lostName).join(' ');
-  await lab.kubectl(stays, `cordon ${others}`);
-  await lab.kubectl(stays, `-n rbd-system delete pods -l name=rbd-mq --field-selector spec.nodeName!=${lostName}`);
-  await expect.poll(() => podsOf('rbd-mq', stays)).toEqual([`${lostName}=True`]);
-  await lab.kubectl(stays, `uncordon ${others}`);
+  await placeOnePod(stays, lostName, 'name=rbd-mq', 'rbd-system');
+  await placeOnePod(stays, lostName, `service_alias=${shop.alias}`);
+  await placeOnePod(stays, lostName, orders.web);
   await giveAllDuties(facts, lost);
-  alerts = await receiveAlerts(page, running.url, planAddress(page).split('/').at(-1) ?? '');
+  alerts = await receiveAlerts(page, slipwayUrl(), planId());
   // The alert must not depend on an open cluster page.
   await page.goto(planAddress(page));
 
+  ordering = startOrdering(entry, orders);
   const { database, api } = await startWriters(facts, stays);
-  const url = `http://${applicationVip(facts)}:7070/console/config/info`;
-  const polling = startPolling([{ name: 'console', url, good: (body) => body.includes('is_user_register') }], 1000);
-  try {
-    await lab.run('kill', lost);
-    const killed = await lab.killedAt(lost);
-    const since = () => `${((Date.now() - killed) / 1000).toFixed(0)} s`;
-    await expect(() => probe.redeploy(30_000)).toPass({ timeout: 8 * 60_000, intervals: [2_000] });
-    console.log(`a deployment was finished ${since()} after the kill`);
-    await expect.poll(() => polling.samples.console?.slice(-10).every(({ good }) => good)).toBe(true);
-    // The model has the addresses on the first host, in whose place the lost one was.
-    await expectAsModelled(page, 'web-a', 'lost', {
-      database: await nothingLost(database),
-      'kubernetes-api': await nothingLost(api, 'the API'),
-      'rainbond-console': outageMs((await polling.stop()).console ?? [], killed),
-    });
-    // Nobody acts: Kubernetes moves the only instance when its toleration ends.
-    await expect.poll(() => shop.read().catch(String), { timeout: 12 * 60_000, intervals: [3_000] }).toBe(word);
-    console.log(`the application answered with its data ${since()} after the kill`);
-  } finally {
-    await polling.stop();
-  }
+  polling = startPolling(
+    [
+      {
+        name: 'console',
+        url: `http://${entry}:7070/console/config/info`,
+        good: (body) => body.includes('is_user_register'),
+      },
+      { name: 'shop', url: `http://${entry}/`, host: shop.host, good: (body) => body === word },
+      patientVisitor(entry, orders),
+    ],
+    1000,
+  );
+  await ordering.goesOn();
+  await lab.run('kill', lost);
+  killed = await lab.killedAt(lost);
+  await expect(() => probe.redeploy(30_000)).toPass({ timeout: 8 * 60_000, intervals: [2_000] });
+  console.log(`a deployment was finished ${since(killed)} after the kill`);
+  const consoleMs = outageMs(await recovered(polling, 'console'), killed);
+  // The model has the addresses on the first host, in whose place the lost one was.
+  await expectAsModelled(page, 'web-a', 'lost', {
+    database: await nothingLost(database),
+    'kubernetes-api': await nothingLost(api, 'the API'),
+    'rainbond-console': consoleMs,
+  });
 });
 
-test('the killed host raised one alert, and its return one recovery message', async () => {
+test('a single stateless replica returns on its own, with its data @failover', async () => {
+  const ms = outageMs(await recovered(polling, 'shop'), killed);
+  const { withVolume } = applicationOutage(await exportedPlan(page)).singleReplica;
+  console.log(`a single replica was down for ${ms} ms; the model, in seconds: ${JSON.stringify(withVolume)}`);
+});
+
+test('the killed host raises an alert @failover', () => alerts.expectAlert(lostName, killed));
+
+test('with two replicas, no request waits out the gateway’s default timeout @failover', async () => {
+  await recovered(polling, 'visitor');
+  const { visitor = [] } = await polling.stop();
+  const answered = visitor.filter(({ good }) => good);
+  console.log(
+    `two replicas: the slowest request took ${slowestRequestMs(visitor, killed)} ms; ${visitor.length - answered.length} of ${visitor.length} failed`,
+  );
+  expect(slowestRequestMs(answered, killed)).toBeLessThan(defaultConnectMs);
+});
+
+test('PostgreSQL moves once its host is confirmed as off, and has every acknowledged transaction @failover', async () => {
+  expect(await lab.kubectl(stays, `get pod ${databasePod} -o 'jsonpath={.spec.nodeName}'`)).toBe(lostName);
+  const [last, began] = [ordering.last(), Date.now()];
+  await confirmHostOff(page, {
+    plan: planAddress(page),
+    name: 'smoke',
+    host: lostName,
+    other: stays,
+    pod: databasePod,
+  });
+  console.log(`reviewing and confirming took ${since(began)}`);
+  const confirmed = Date.now();
+  await expect.poll(ordering.last, { timeout: 8 * 60_000 }).toBeGreaterThan(last);
+  console.log(`PostgreSQL committed again ${since(confirmed)} after that, ${since(killed)} after the kill`);
+  await nothingLost(ordering, 'PostgreSQL');
+});
+
+test('the host’s return sends one recovery message and removes the taint, and PostgreSQL stays where it is @failover', async () => {
   test.setTimeout(15 * 60_000);
-  await alerts.expectAlertAndRecovery(lostName, nodeOf(lostName));
+  const moved = await livePods(stays, orders.database);
+  await alerts.expectRecovery(lostName, nodeOf(lostName));
+  await expectBackInService(lostName, stays);
+  expect(await livePods(stays, orders.database)).toEqual(moved);
 });
 
 test('the page threw no error of its own', () => {

@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { deployMs, outageMs, type Sample, startPolling } from './outage';
+import { deployMs, outageMs, type Sample, slowestRequestMs, startPolling } from './outage';
 
 const sample = (sent: number, good: boolean, ended = sent + 10): Sample => ({ sent, ended, good });
 
@@ -70,4 +70,12 @@ test('deploying is back when one attempt ends well, after refusals and beside on
 
 test('deploying that stays refused has no time', async () => {
   expect(await deployMs(() => Promise.reject(new Error('no')), Date.now(), { limitMs: 50, pauseMs: 5 })).toBeNull();
+});
+
+test('slowestRequestMs counts answered and failed requests, but none from before the failure', () => {
+  const before = { sent: 990, ended: 71_000, good: false };
+  const answered = { sent: 1100, ended: 3100, good: true };
+  expect(slowestRequestMs([before], 1000)).toBeNull();
+  expect(slowestRequestMs([before, answered], 1000)).toBe(2000);
+  expect(slowestRequestMs([answered, { sent: 1200, ended: 9200, good: false }], 1000)).toBe(8000);
 });

@@ -2,15 +2,22 @@ import { request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Something that answers through the entry. `good` says whether a body is its own: a gateway may answer 200 for another application. */
-export type Polled = { name: string; url: string; host?: string; good: (body: string) => boolean; everyMs?: number };
+export type Polled = {
+  name: string;
+  url: string;
+  host?: string;
+  good: (body: string) => boolean;
+  everyMs?: number;
+  timeoutMs?: number;
+};
 /** One request: when it was sent and answered or given up, ms since the epoch, and whether the answer was good. */
 export type Sample = { sent: number; ended: number; good: boolean };
 
 /** How long a request may take: as a person with a browser that gives up. */
-const timeoutMs = 2_000;
+const usualTimeoutMs = 2_000;
 
 /** Each request on a connection of its own: one that is kept would go on to a host that others can't reach any more. */
-function ask({ url, host, good }: Polled): Promise<Sample> {
+function ask({ url, host, good, timeoutMs = usualTimeoutMs }: Polled): Promise<Sample> {
   const sent = Date.now();
   return new Promise((resolve) => {
     const end = (answer: boolean) => resolve({ sent, ended: Date.now(), good: answer });
@@ -62,11 +69,20 @@ export function startPolling(targets: Polled[], everyMs = 100): Polling {
  * are taken in the order in which they were sent: of those after the last bad one, a later one may be answered sooner.
  */
 export function outageMs(samples: Sample[], failedAt: number): number | null {
-  const after = samples.filter(({ sent }) => sent >= failedAt - timeoutMs).toSorted((a, b) => a.sent - b.sent);
+  const after = samples.filter(({ sent }) => sent >= failedAt - usualTimeoutMs).toSorted((a, b) => a.sent - b.sent);
   const lastBad = after.findLastIndex(({ good }) => !good);
   if (lastBad === -1) return 0;
   const back = after.slice(lastBad + 1).map(({ ended }) => ended);
   return back.length === 0 ? null : Math.max(0, Math.min(...back) - failedAt);
+}
+
+/**
+ * The duration of the slowest request sent after the failure, in ms; null without any. Earlier requests don't count: one that the
+ * failed host had already accepted never ends, whatever the cluster does.
+ */
+export function slowestRequestMs(samples: Sample[], failedAt: number): number | null {
+  const durations = samples.flatMap(({ sent, ended }) => (sent > failedAt ? [ended - sent] : []));
+  return durations.length === 0 ? null : Math.max(...durations);
 }
 
 /** The longest time without a good answer from the first request until now, ms. */

@@ -12,29 +12,48 @@ export async function receiveAlerts(page: Page, slipwayUrl: string, planId: stri
   expect(created.status(), await created.text()).toBe(200);
   const alerts = () => receiver.alerts().filter(({ topic }) => topic === 'availability');
 
-  /** Switches the killed host on again. Its incident must have had one alert, and must end with one recovery message. */
-  async function expectAlertAndRecovery(host: string, node: string): Promise<void> {
-    const killed = await lab.killedAt(node);
-    const about = () => alerts().find(({ problems }) => problems.some(({ id }) => id === `host/${host}`));
-    const events = () => alerts().flatMap(({ incident, event }) => (incident === about()?.incident ? [event] : []));
-    try {
-      await expect.poll(about, { timeout: 3 * 60_000 }).toBeDefined();
-      expect(events()).not.toContain('resolved');
-      console.log(`the alert arrived ${(((about()?.receivedAt ?? 0) - killed) / 1000).toFixed(0)} s after the kill`);
-      const started = Date.now();
-      await lab.run('start', node);
-      await expect.poll(events, { timeout: 8 * 60_000, intervals: [2_000] }).toContain('resolved');
-      console.log(
-        `the recovery message arrived ${((Date.now() - started) / 1000).toFixed(0)} s after the host was switched on`,
-      );
-      // On overloaded hosts a failover can outlast the model, which is rightly told as `worsened`.
-      expect(events().filter((event) => event !== 'worsened')).toEqual(['opened', 'resolved']);
-    } catch (error) {
-      console.log(await (await page.request.get(`${slipwayUrl}/api/v1/plans/${planId}/health`)).text());
-      throw error;
-    } finally {
-      for (const { text } of alerts()) console.log(`${text}\n`);
-    }
+  const about = (host: string) => alerts().find(({ problems }) => problems.some(({ id }) => id === `host/${host}`));
+  const events = (host: string) =>
+    alerts().flatMap(({ incident, event }) => (incident === about(host)?.incident ? [event] : []));
+
+  async function printHealth(error: unknown): Promise<never> {
+    console.log(await (await page.request.get(`${slipwayUrl}/api/v1/plans/${planId}/health`)).text());
+    throw error;
   }
-  return { expectAlertAndRecovery, close: receiver.close };
+
+  async function expectAlert(host: string, killedAt: number): Promise<void> {
+    await expect
+      .poll(() => about(host), { timeout: 5 * 60_000 })
+      .toBeDefined()
+      .catch(printHealth);
+    console.log(
+      `the alert arrived ${(((about(host)?.receivedAt ?? 0) - killedAt) / 1000).toFixed(0)} s after the kill`,
+    );
+  }
+
+  /** Switches the killed host on again. Its incident must have had one alert, and must end with one recovery message. */
+  async function expectRecovery(host: string, node: string): Promise<void> {
+    expect(events(host)).not.toContain('resolved');
+    const started = Date.now();
+    await lab.run('start', node);
+    await expect
+      .poll(() => events(host), { timeout: 8 * 60_000, intervals: [2_000] })
+      .toContain('resolved')
+      .catch(printHealth);
+    console.log(
+      `the recovery message arrived ${((Date.now() - started) / 1000).toFixed(0)} s after the host was switched on`,
+    );
+    // On overloaded hosts a failover can outlast the model, which is rightly told as `worsened`.
+    expect(events(host).filter((event) => event !== 'worsened')).toEqual(['opened', 'resolved']);
+  }
+
+  async function close(): Promise<void> {
+    for (const { text } of alerts()) console.log(`${text}\n`);
+    receiver.close();
+    // A kept Slipway would go on sending to it.
+    await page.request.delete(`${slipwayUrl}/api/v1/alerts/channels/${(await created.json()).id}`, {
+      headers: { origin: slipwayUrl },
+    });
+  }
+  return { expectAlert, expectRecovery, close };
 }

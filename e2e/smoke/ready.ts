@@ -19,16 +19,39 @@ export type Application = {
   remove(): Promise<void>;
 };
 
+type ComponentSpec = {
+  name: string;
+  image: string;
+  port: number;
+  protocol: 'http' | 'tcp';
+  stateful?: boolean;
+  /** The mount path. */
+  volume?: string;
+  env?: Record<string, string>;
+};
+
+type Component = {
+  alias: string;
+  /** Opens its port at the entry, and returns its domain. */
+  publish(): Promise<string>;
+  /** Resolves when a new pod runs. */
+  deploy(timeoutMs?: number): Promise<void>;
+  /** Resolves when that many pods run. The component must be deployed. */
+  scale(replicas: number): Promise<void>;
+};
+
 export type RainbondConsole = {
+  /** Returns its ID. Replaces an application of that name. */
+  createApplication(name: string): Promise<number>;
+  addComponent(application: number, spec: ComponentSpec): Promise<Component>;
   /** Their names. */
   applications(): Promise<string[]>;
-  /** Resolves when it answers at the entry. Replaces an application of that name. */
+  /** Deploys the install's test server, and resolves when it answers at the entry. Replaces an application of that name. */
   deploy(name: string, options?: { volume?: boolean; timeoutMs?: number; image?: string }): Promise<Application>;
 };
 
 /** The install's test server, which stays in the built-in registry (lib/runbook/rainbond/test-server.ts). */
 const testImage = 'goodrain.me/slipway-proof/server:amd64';
-const port = 8080;
 const usualTimeoutMs = 240_000;
 
 type Sent = { method: string; path: string; headers: Record<string, string>; body?: string };
@@ -47,6 +70,13 @@ function send(host: string, at: number, { body = '', headers, ...options }: Sent
       .on('error', reject)
       .end(body);
   });
+}
+
+/** The body of an application's answer. Rejects unless the status is 200. */
+export async function askEntry(entry: string, host: string, method: string, path: string): Promise<string> {
+  const { status, text } = await send(entry, 80, { method, path, headers: { host } }, 5000);
+  if (status !== 200) throw new Error(`${method} http://${host}${path}: ${status} ${text.slice(0, 200)}`);
+  return text;
 }
 
 async function until<T>(what: string, timeoutMs: number, attempt: () => Promise<T>): Promise<T> {
@@ -99,60 +129,94 @@ export async function signIn(entry: string, { user, password }: Login): Promise<
       if (group_name === name) await team('DELETE', `groups/${group_id}/handle`);
   }
 
-  async function create(name: string, image: string, volume: boolean): Promise<string> {
+  async function createApplication(name: string): Promise<number> {
     await remove(name);
     const group = await team('POST', 'groups', { app_name: name, k8s_app: name, region_name: 'rainbond' });
+    return z.object({ group_id: z.number() }).parse(group.bean).group_id;
+  }
+
+  async function addComponent(application: number, spec: ComponentSpec): Promise<Component> {
+    const { name, image, port, protocol, stateful, volume, env = {} } = spec;
     const component = await team('POST', 'apps/docker_run', {
-      ...z.object({ group_id: z.number() }).parse(group.bean),
+      group_id: application,
       image_type: 'docker_image',
       docker_cmd: image,
-      service_cname: 'server',
-      k8s_component_name: 'server',
+      service_cname: name,
+      k8s_component_name: name,
     });
     const alias = z.object({ service_alias: z.string() }).parse(component.bean).service_alias;
     await team('PUT', `apps/${alias}/buildsource`, { service_source: 'docker_run', image, cmd: '' });
-    await team('POST', `apps/${alias}/ports`, { port, protocol: 'http', is_inner_service: true });
-    const data = { volume_name: 'data', volume_path: '/data', volume_type: 'share-file', volume_capacity: 1 };
+    // The type decides the access mode of volumes that are added later.
+    if (stateful) await team('PUT', `apps/${alias}/deploytype`, { extend_method: 'state_singleton' });
+    for (const [attr_name, attr_value] of Object.entries(env))
+      await team('POST', `apps/${alias}/envs`, { name: '', attr_name, attr_value, scope: 'inner' });
+    await team('POST', `apps/${alias}/ports`, { port, protocol, is_inner_service: true });
+    const data = { volume_name: 'data', volume_path: volume, volume_type: 'share-file', volume_capacity: 1 };
     if (volume) await team('POST', `apps/${alias}/volumes`, data);
     await team('POST', `apps/${alias}/build`, { is_deploy: false });
+    return {
+      alias,
+      publish: () => publish(alias, port),
+      deploy: (timeoutMs = usualTimeoutMs) => redeploy(alias, timeoutMs),
+      scale: (replicas) => scale(alias, replicas),
+    };
+  }
+
+  async function publish(alias: string, port: number): Promise<string> {
     await team('PUT', `apps/${alias}/ports/${port}`, { action: 'open_outer' });
-    return alias;
+    const ports = z.tuple([z.object({ bind_domains: z.tuple([z.object({ domain_name: z.string() })]) })]);
+    return ports.parse((await team('GET', `apps/${alias}/ports`)).list)[0].bind_domains[0].domain_name;
+  }
+
+  const pods = async (alias: string) => podsSchema.parse((await team('GET', `apps/${alias}/pods`)).list);
+
+  async function scale(alias: string, replicas: number): Promise<void> {
+    // The console returns 409 until the previous action has ended.
+    await until(`${alias} to be scaled`, usualTimeoutMs, () =>
+      team('POST', `apps/${alias}/horizontal`, { new_node: replicas }),
+    );
+    await until(`${replicas} pods of ${alias}`, usualTimeoutMs, async () => {
+      const now = (await pods(alias)).new_pods ?? [];
+      if (now.filter((pod) => pod.pod_status === 'RUNNING').length !== replicas) throw new Error(JSON.stringify(now));
+    });
   }
 
   async function redeploy(alias: string, timeoutMs: number): Promise<void> {
-    const pods = async () => podsSchema.parse((await team('GET', `apps/${alias}/pods`)).list);
-    const before = await pods();
+    const before = await pods(alias);
     const known = [...(before.new_pods ?? []), ...(before.old_pods ?? [])].map((pod) => pod.pod_name);
     await team('POST', `apps/${alias}/deploy`, {});
     await until(`a new pod of ${alias}`, timeoutMs, async () => {
-      const now = (await pods()).new_pods ?? [];
+      const now = (await pods(alias)).new_pods ?? [];
       if (!now.some((pod) => pod.pod_status === 'RUNNING' && !known.includes(pod.pod_name)))
         throw new Error(JSON.stringify(now));
     });
   }
 
   return {
+    createApplication,
+    addComponent,
     applications: async () => (await groups()).map(({ group_name }) => group_name),
     async deploy(name, { volume = true, timeoutMs = usualTimeoutMs, image = testImage } = {}) {
-      const alias = await create(name, image, volume);
-      await redeploy(alias, timeoutMs);
-      const ports = z.tuple([z.object({ bind_domains: z.tuple([z.object({ domain_name: z.string() })]) })]);
-      const host = ports.parse((await team('GET', `apps/${alias}/ports`)).list)[0].bind_domains[0].domain_name;
-      async function ask(method: string, path: string): Promise<string> {
-        const { status, text } = await send(entry, 80, { method, path, headers: { host } }, 5000);
-        if (status !== 200) throw new Error(`${method} http://${host}${path}: ${status} ${text.slice(0, 200)}`);
-        return text;
-      }
+      const server = await addComponent(await createApplication(name), {
+        name: 'server',
+        image,
+        port: 8080,
+        protocol: 'http',
+        ...(volume && { volume: '/data' }),
+      });
+      const host = await server.publish();
+      await server.deploy(timeoutMs);
+      const ask = (method: string, path: string) => askEntry(entry, host, method, path);
       await until(`${host} at the entry`, timeoutMs, () => ask('GET', '/'));
       return {
-        alias,
+        alias: server.alias,
         host,
         read: () => ask('GET', '/'),
         async write(word) {
           const stored = await ask('PUT', `/${word}`);
           if (stored !== word) throw new Error(`${host} stored '${stored}' instead of '${word}'`);
         },
-        redeploy: (limitMs = usualTimeoutMs) => redeploy(alias, limitMs),
+        redeploy: server.deploy,
         remove: () => remove(name),
       };
     },

@@ -14,11 +14,12 @@ async function claims(node: string, scope: string): Promise<string[]> {
   return listed.split('\n').filter(Boolean).sort();
 }
 
-/** While an application with a volume is deployed. */
+/** While an application with a volume is deployed. A Deployment's claim is shared by its pods; a StatefulSet's isn't. */
 export async function expectApplicationsOnPlanStorage(node = 'node1'): Promise<void> {
   const found = await claims(node, '--all-namespaces -l service_id');
   expect(found).not.toEqual([]);
-  for (const claim of found) expect(claim).toMatch(/^manual\d+ Bound lab-shared ReadWriteMany /);
+  for (const claim of found)
+    expect(claim).toMatch(/^manual\d+( Bound lab-shared ReadWriteMany|-\S+-0 Bound lab-shared ReadWriteOnce) /);
 }
 
 /** The whole list: a component that mounted a claim of another name would add one. The class has no known capacity, so sizes are upstream's. */

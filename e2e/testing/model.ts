@@ -6,8 +6,16 @@ import { staysDown } from '../../lib/plan/availability/lasting';
 import { modelOf } from '../../lib/plan/availability/model';
 import type { CapabilityId } from '../../lib/plan/availability/requirement';
 import { planFromYaml } from '../../lib/plan/document/plan-yaml';
-import { rainbondSchema } from '../../lib/plan/schema';
+import { type Plan, rainbondSchema } from '../../lib/plan/schema';
 import { planAddress } from './journey';
+
+/** The plan that the page shows. */
+export async function exportedPlan(page: Page): Promise<Plan> {
+  const answer = await page.request.get(`${planAddress(page).replace('/plans/', '/api/plans/')}/export?format=yaml`);
+  const { plan } = planFromYaml(await answer.text());
+  if (!plan) throw new Error('the exported plan cannot be read');
+  return plan;
+}
 
 /**
  * Holds what clients saw after the loss of a host against what the availability model says of the open plan: what it calls down stayed away,
@@ -21,9 +29,7 @@ export async function expectAsModelled(
   mode: FailureMode,
   measured: Partial<Record<CapabilityId, number | null>>,
 ): Promise<void> {
-  const answer = await page.request.get(`${planAddress(page).replace('/plans/', '/api/plans/')}/export?format=yaml`);
-  const { plan } = planFromYaml(await answer.text());
-  if (!plan) throw new Error('the exported plan cannot be read');
+  const plan = await exportedPlan(page);
   // The model knows a database as Rainbond's, and some tests save the time of installing that.
   const rainbond =
     'database' in measured && plan.rainbond.kind === 'none' ? rainbondSchema.parse({ kind: '6.x' }) : plan.rainbond;

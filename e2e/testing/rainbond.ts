@@ -2,7 +2,15 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zstdDecompressSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { deployMs, longestSilenceMs, outageMs, startPolling } from '../../bench/parts/outage';
+import {
+  deployMs,
+  longestSilenceMs,
+  outageMs,
+  type Polled,
+  type Polling,
+  type Sample,
+  startPolling,
+} from '../../bench/parts/outage';
 import { openTab } from './cluster-page';
 import { expect } from './expect';
 import { field, newCredential, openStep, saved, withoutInternet } from './journey';
@@ -162,8 +170,15 @@ export type Outage = {
   deploy?: number | null;
 };
 
-/** Asks console and application through the entry, until it is stopped. */
-export const pollEntry = (facts: LabFacts) =>
+/** Waits until the target's last ten requests were answered, and returns its samples. */
+export async function recovered({ samples }: Polling, name: string): Promise<Sample[]> {
+  const answered = () => samples[name]?.slice(-10).filter(({ good }) => good).length;
+  await expect.poll(answered, { message: `answers from ${name}`, timeout: 8 * 60_000 }).toBe(10);
+  return [...(samples[name] ?? [])];
+}
+
+/** Asks console and application through the entry, until it is stopped. @param other replaces the quick start’s application */
+export const pollEntry = (facts: LabFacts, other?: Omit<Polled, 'name'>) =>
   startPolling([
     {
       name: 'console',
@@ -178,6 +193,7 @@ export const pollEntry = (facts: LabFacts) =>
       url: `http://${applicationVip(facts)}/`,
       host: application.host,
       good: (body) => /^hello from/.test(body),
+      ...other,
     },
   ]);
 
@@ -186,9 +202,9 @@ export async function killUnderLoad(
   facts: LabFacts,
   name: string,
   disk?: 'with its disk',
-  deploy?: () => Promise<void>,
+  { deploy, application }: { deploy?: () => Promise<void>; application?: Omit<Polled, 'name'> } = {},
 ): Promise<Outage> {
-  const polling = pollEntry(facts);
+  const polling = pollEntry(facts, application);
   await sleep(3_000);
   await lab.run('kill', name);
   const killed = await lab.killedAt(name);

@@ -1,0 +1,124 @@
+import { expect } from '@playwright/test';
+import type { Polled } from '../../bench/parts/outage';
+import { pushImage } from '../../lab/reference-app/push';
+import { askEntry, type RainbondConsole } from '../smoke/ready';
+import { lab } from './lab';
+import { keepWriting, type Writer } from './writer';
+
+/** The lab's reference application (lab/README.md): PostgreSQL as a stateful component, and a web component with two replicas. */
+export type ReferenceApp = {
+  /** The web component's domain. */
+  host: string;
+  /** Label selectors for each component's pods, workload and claims. */
+  database: string;
+  web: string;
+};
+
+export const databasePod = 'orders-postgres-0';
+
+const imageOf = (name: string) => `goodrain.me/reference/${name}:1`;
+
+async function pushImages(entry: string, node: string): Promise<void> {
+  const folder = (await lab.run('reference-app')).trim();
+  const auth = await lab.kubectl(
+    node,
+    "-n rbd-system get rainbondcluster rainbondcluster -o 'jsonpath={.spec.imageHub.username}:{.spec.imageHub.password}'",
+  );
+  for (const name of ['postgres', 'web']) await pushImage(`https://${entry}`, auth, `${folder}/${name}`, imageOf(name));
+}
+
+/**
+ * Deploys it through Rainbond as `orders`, from the platform's registry, and waits until it reads from its database.
+ *
+ * @param node a control plane of the lab
+ */
+export async function deployReferenceApp(
+  rainbond: RainbondConsole,
+  entry: string,
+  node = 'node1',
+): Promise<ReferenceApp> {
+  await pushImages(entry, node);
+  const password = 'reference';
+  const application = await rainbond.createApplication('orders');
+  const database = await rainbond.addComponent(application, {
+    name: 'postgres',
+    image: imageOf('postgres'),
+    port: 5432,
+    protocol: 'tcp',
+    stateful: true,
+    volume: '/var/lib/postgresql/data',
+    env: { POSTGRES_PASSWORD: password },
+  });
+  const web = await rainbond.addComponent(application, {
+    name: 'web',
+    image: imageOf('web'),
+    port: 8080,
+    protocol: 'http',
+    // Rainbond names a component's Service after its alias.
+    env: { PGHOST: database.alias, PGPASSWORD: password },
+  });
+  const app = {
+    host: await web.publish(),
+    database: `service_alias=${database.alias}`,
+    web: `service_alias=${web.alias}`,
+  };
+  try {
+    await Promise.all([database.deploy(), web.deploy().then(() => web.scale(2))]);
+    await expectOrders(entry, app, []);
+  } catch (error) {
+    for (const command of ['get pods,pvc -o wide', `logs -l ${app.database} --all-containers --tail=20`])
+      console.log(await lab.kubectl(node, command).catch(String));
+    throw error;
+  }
+  return app;
+}
+
+/** Resolves when the transaction is committed. */
+export async function addOrder(entry: string, { host }: ReferenceApp, id: number): Promise<void> {
+  const stored = await askEntry(entry, host, 'POST', `/cgi-bin/orders?${id}`);
+  if (stored !== String(id)) throw new Error(`${host} stored '${stored}' instead of order ${id}`);
+}
+
+async function readOrders(entry: string, { host }: ReferenceApp): Promise<number[]> {
+  return (await askEntry(entry, host, 'GET', '/cgi-bin/orders')).split('\n').filter(Boolean).map(Number);
+}
+
+const patiently = { timeout: 300_000, intervals: [1000] };
+
+export const expectOrders = (entry: string, app: ReferenceApp, ids: number[]): Promise<void> =>
+  expect.poll(() => readOrders(entry, app).catch(String), patiently).toEqual(ids);
+
+/** Commits orders from 0 upwards, so the database must be empty. */
+export const startOrdering = (entry: string, app: ReferenceApp): Writer =>
+  keepWriting(250, {
+    write: (id) =>
+      addOrder(entry, app, id).then(
+        () => true,
+        () => false,
+      ),
+    async collect() {
+      let ids: number[] = [];
+      await expect(async () => {
+        ids = await readOrders(entry, app);
+      }).toPass(patiently);
+      return ids;
+    },
+  });
+
+/** The page that needs no database. */
+export const frontPage = (entry: string, { host }: ReferenceApp): Omit<Polled, 'name'> => ({
+  url: `http://${entry}/`,
+  host,
+  good: (body) => body.startsWith('Reference application'),
+});
+
+/** How long APISIX waits for a dead pod unless it is configured. */
+export const defaultConnectMs = 60_000;
+
+/** Polls the front page with enough patience to see a request that hangs for that long. */
+export const patientVisitor = (entry: string, app: ReferenceApp): Polled => ({
+  ...frontPage(entry, app),
+  name: 'visitor',
+  everyMs: 250,
+  timeoutMs: defaultConnectMs + 10_000,
+});
