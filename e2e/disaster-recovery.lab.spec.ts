@@ -20,18 +20,21 @@ import { picture, picturesOf } from './testing/looks';
 import { startTyped } from './testing/operations';
 import { blockingChecks } from './testing/preflight';
 import { bundleWithRainbond } from './testing/rainbond';
+import { addOrder, deployReferenceApp, expectOrders, type ReferenceApp } from './testing/reference-app';
 import { endsWell, expectWholeLog, failureOf } from './testing/run-log';
 
-/** All hosts and Slipway's data folder are deleted. An S3 server and the recovery key bring back Rainbond with its application and data. */
+/** All hosts and Slipway's data folder are deleted. An S3 server and the recovery key bring back Rainbond with its applications and data. */
 test.describe.configure({ mode: 'serial', timeout: 40 * 60_000 });
 
 const hosts = Number(process.env.SLIPWAY_E2E_RECOVERY_HOSTS ?? 1);
 const word = `written-${Date.now()}`;
+const orderIds = Array.from({ length: 20 }, (_, id) => id);
 
 let s3: TargetServer;
 let platform: Platform;
 let login: Login;
 let shop: Application;
+let orders: ReferenceApp;
 let key: string;
 let files: string;
 
@@ -70,6 +73,13 @@ ln -s /etc/passwd link; truncate -s 50M sparse; echo secret > .hidden/key; chmod
   files = await volumeListing(facts);
 });
 
+test('the reference application commits orders, and is idle from then on', async () => {
+  const { facts } = platform;
+  const entry = entryOf(facts);
+  orders = await deployReferenceApp(await signIn(entry, login), entry, firstNode(facts));
+  for (const id of orderIds) await addOrder(entry, orders, id);
+});
+
 test('one backup goes to S3, and no secret into its log', async () => {
   const { page } = platform;
   key = await setTarget(page, s3);
@@ -90,6 +100,12 @@ test('one volume is restored alone, and rolled back to the data that were kept',
   await inVolume(facts, 'rm -r .hidden; touch new');
   const later = await volumeListing(facts);
   await page.getByRole('link', { name: /^Restore a volume…/ }).click();
+  await page.waitForURL(/restore-volume\?backup=/);
+  const claim = await lab.kubectl(
+    firstNode(facts),
+    `get pvc -l service_alias=${shop.alias} -o 'jsonpath={.items[0].metadata.name}'`,
+  );
+  await page.goto(`${page.url()}&volume=default/${claim}`);
   await startTyped(page, 'Restore volume…', planName, 'Restore volume');
   await endsWell(page, page.getByText('The volume is restored'));
   await answers(word);
@@ -146,12 +162,18 @@ test('the application answers at its name with the same bytes, from an image tha
   expect(events).toContain(`Successfully pulled image "${image}"`);
 });
 
-test('the old login works, Rainbond knows the application, and deploys another', async () => {
+test('PostgreSQL starts from the restored registry and volume, has every order, and commits another', async () => {
+  const entry = entryOf(platform.facts);
+  await expectOrders(entry, orders, orderIds);
+  await addOrder(entry, orders, orderIds.length);
+});
+
+test('the old login works, Rainbond knows the applications, and deploys another', async () => {
   const { page, running, facts } = platform;
   const shown = await loginOf(page, running.url, planId());
   expect(shown.password === login.password).toBe(true);
   const rainbond = await signIn(entryOf(facts), login);
-  expect(await rainbond.applications()).toContain('shop');
+  expect(await rainbond.applications()).toEqual(expect.arrayContaining(['shop', 'orders']));
   await rainbond.deploy('second', { volume: false });
 });
 

@@ -2,6 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { longestSilenceMs } from '../bench/parts/outage';
 import { newPlan } from '../lib/plan/new-plan';
 import { planSchema } from '../lib/plan/schema';
+import { loginOf, signIn } from './smoke/ready';
 import { lowerCpuRequests } from './smoke/storage';
 import { acceptFewProcessors, chooseCeph, dropDisk, giveDisk, makeCephModest } from './testing/ceph';
 import { openTab } from './testing/cluster-page';
@@ -28,6 +29,7 @@ import { giveAllDuties, startWriters } from './testing/lost-host';
 import { expectAsModelled } from './testing/model';
 import { nameMysqlImages, startCommitting, wholeGroup, withoutPower } from './testing/mysql';
 import { reviewRemoval, startRemoval, startTyped } from './testing/operations';
+import { placeOnePod } from './testing/placement';
 import {
   applicationVip,
   bundleWithRainbond,
@@ -44,8 +46,9 @@ import {
   uninstallRainbond,
 } from './testing/rainbond';
 import { askRegion, pushAndRun } from './testing/rainbond-in-use';
+import { deployReferenceApp, type ReferenceApp, startOrdering } from './testing/reference-app';
 import { endsWell } from './testing/run-log';
-import { nothingLost } from './testing/writer';
+import { nothingLost, type Writer } from './testing/writer';
 
 /**
  * Bad days of Rainbond on three hosts, installed from a folder that `slipway bundle` made for a site without Internet. It is the real
@@ -80,6 +83,9 @@ let labImages = '';
 let running: RunningConsole;
 let page: Page;
 let errors: string[];
+let orders: ReferenceApp;
+/** Commits to PostgreSQL from before the host is lost until after the power cut. */
+let ordering: Writer;
 
 test.beforeAll(async ({ browser }) => {
   await bundleWithRainbond(onCeph ? 'ceph' : 'mysql');
@@ -183,6 +189,13 @@ spec: {storageClassName: missing, accessModes: [ReadWriteOnce], resources: {requ
   }
 });
 
+test('the reference application is deployed, with PostgreSQL on the host that will be lost', async () => {
+  const entry = applicationVip(facts);
+  const login = await loginOf(page, running.url, planAddress(page).split('/').at(-1) ?? '');
+  orders = await deployReferenceApp(await signIn(entry, login), entry, stays);
+  await placeOnePod(stays, lostName, orders.database);
+});
+
 /** Console and application are asked meanwhile, and a client commits to the database. All of them go on, and nothing is lost. */
 async function whileUsed(what: string, work: () => Promise<void>): Promise<void> {
   const writer = await startCommitting(facts, stays);
@@ -210,6 +223,8 @@ test('a host is killed with its disk while it holds both addresses and writes; t
   await deployApplication(image);
   await giveAllDuties(facts, lost);
   const { database, api } = await startWriters(facts, stays);
+  ordering = startOrdering(applicationVip(facts), orders);
+  await ordering.goesOn();
   const outage = await killUnderLoad(facts, lost, 'with its disk');
   // The model has the addresses on the first host, in whose place the lost one was.
   await expectAsModelled(page, 'web-a', 'lost', {
@@ -317,6 +332,8 @@ test('an empty machine takes its place, and copies the databases from the others
   expect(await (await fetch(`http://${address}:7070`)).text()).toContain('<title>Rainbond');
 });
 
+test('PostgreSQL commits again once its host is replaced', () => ordering.goesOn());
+
 test('all hosts lose their power, and the platform comes back by itself with every transaction', async () => {
   const writer = await startCommitting(facts, stays);
   await writer.goesOn();
@@ -330,6 +347,7 @@ test('all hosts lose their power, and the platform comes back by itself with eve
     expect(await (await fetch(`http://${applicationVip(facts)}:7070`)).text()).toContain('<title>Rainbond');
     expect((await askRegion(stays)).said).toMatch(/^HTTP\/1\.1 200/);
   }).toPass({ timeout: 15 * 60_000, intervals: [3_000] });
+  await nothingLost(ordering, 'PostgreSQL');
 });
 
 test('another address of the entry reaches all that runs, with the next install', async () => {

@@ -127,10 +127,10 @@ curl -fsSk -u "admin:$password" -H "Accept: $kind" ${manifests}/amd64 |
   return 'goodrain.me/slipway-proof/server:shop';
 }
 
-/** Runs bash in the folder of the application's volume, on the host. */
+/** Runs bash in the folder of the volume of the application `shop`, on the host. */
 export async function inVolume(facts: LabFacts, script: string): Promise<string> {
   const node = firstNode(facts);
-  const volume = await lab.kubectl(node, "get pvc -l service_id -o 'jsonpath={.items[0].spec.volumeName}'");
+  const volume = await lab.kubectl(node, "get pvc -l rainbond_app=shop -o 'jsonpath={.items[0].spec.volumeName}'");
   const folder = await lab.kubectl(node, `get pv ${volume} -o 'jsonpath={.spec.hostPath.path}{.spec.local.path}'`);
   return lab.ssh(node, `set -e; cd '${folder}'; ${script}`);
 }
