@@ -17,6 +17,7 @@ import { expectAsModelled } from './testing/model';
 import { reviewRemoval, startRemoval } from './testing/operations';
 import { choose } from './testing/rainbond';
 import { endsWell } from './testing/run-log';
+import { statefulWriter } from './testing/stateful-writer';
 import { claim, slowly, startReader, storageIs, writerOn } from './testing/volume-writer';
 
 /** The real Longhorn with the kernel's iSCSI and NFS clients, in two virtual machines that are workers. */
@@ -30,6 +31,8 @@ let plan = '';
 /** The worker that serves the volume at first, and the one that writes. */
 let server = '';
 let other = '';
+/** What the StatefulSet had saved when its host was killed. */
+let records: string[];
 
 test.beforeAll(async ({ browser }) => {
   test.setTimeout(15 * 60_000);
@@ -66,6 +69,7 @@ test('Longhorn comes with the install, which proves it on both workers', async (
   await started();
   await applyOverrides('longhorn');
   await installed();
+  await statefulWriter.prepare();
   await storageIs(page, plan, 'Up');
 });
 
@@ -95,14 +99,30 @@ test('a second install changes nothing', async () => {
   await expect(page.getByText('No changes were needed')).toBeVisible();
 });
 
+test('a non-root StatefulSet starts on a new volume, which is empty and writable', async () => {
+  await statefulWriter.start('longhorn', server, other);
+  await becomesHealthy(await volumeOf(statefulWriter.claim));
+});
+
 test('the host that serves the volume loses its power: writes go on, and the page says what is missing', async () => {
   const writer = writerOn(other);
   const before = (await writer.acknowledged()).length;
+  records = await statefulWriter.acknowledged();
   await lab.run('kill', server);
   await writer.goesOn();
   await expectAsModelled(page, server, 'powered-off', { 'storage-io': 1000 * (await writer.longestPause(before)) });
   expect(await servedBy()).toBe(other);
   await storageIs(page, plan, 'Degraded');
+});
+
+test('the StatefulSet leaves that host without a confirmation, and has its records', async () => {
+  await statefulWriter.writesOn(other);
+  const [resumed] = await statefulWriter.acknowledged();
+  console.log(
+    `the StatefulSet wrote again ${Math.round(Number(resumed) - (await lab.killedAt(server)) / 1000)} s after the kill`,
+  );
+  expect(await statefulWriter.stored()).toEqual(expect.arrayContaining(records));
+  await statefulWriter.remove();
 });
 
 test('switched on again it gets what it missed, and reads all that was saved', async () => {
