@@ -122,17 +122,16 @@ export function podRules(
 ): FirewallRules {
   const outside = chosenTraits(plan).flatMap(({ traits }) => traits.hostOnlyPorts ?? []);
   const { podCidr, serviceCidr } = plan.kubernetes;
-  return bothFamilies((family) => [
+  const v4 = [
     // In IPVS mode Service addresses are local.
-    ...(family === 'v4' ? [`-A SLIPWAY-PODS -d ${serviceCidr} -j RETURN`] : []),
+    `-A SLIPWAY-PODS -d ${serviceCidr} -j RETURN`,
     ...closedOn(plan, host).map((ports) => `-A SLIPWAY-PODS ${ports} -j DROP`),
-    ...(family === 'v4'
-      ? [
-          `-A SLIPWAY-PODS-OUT -d ${podCidr} -j RETURN`,
-          ...outside.map((port) => `-A SLIPWAY-PODS-OUT ${match({ port })} -j DROP`),
-          ...closedPorts.map((ports) => `-A SLIPWAY-PODS-OUT ${ports} -g SLIPWAY-TO-HOSTS`),
-          ...addresses.map((address) => `-A SLIPWAY-TO-HOSTS -d ${address} -j DROP`),
-        ]
-      : []),
-  ]);
+    `-A SLIPWAY-PODS-OUT -d ${podCidr} -j RETURN`,
+    ...outside.map((port) => `-A SLIPWAY-PODS-OUT ${match({ port })} -j DROP`),
+    ...closedPorts.map((ports) => `-A SLIPWAY-PODS-OUT ${ports} -g SLIPWAY-TO-HOSTS`),
+    ...addresses.map((address) => `-A SLIPWAY-TO-HOSTS -d ${address} -j DROP`),
+  ];
+  // The pod network is IPv4 only, but pods still get link-local addresses, which NetworkPolicy doesn't cover.
+  const v6 = ['-A SLIPWAY-PODS -j DROP', '-A SLIPWAY-PODS-OUT -j DROP'];
+  return bothFamilies((family) => (family === 'v4' ? v4 : v6));
 }

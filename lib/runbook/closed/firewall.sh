@@ -11,7 +11,10 @@ loaded=${SLIPWAY_FIREWALL_STATE:-/run/slipway-firewall.loaded}
 chains=(INPUT FORWARD ADMINS HOSTS PODS PODS-OUT TO-HOSTS)
 programs=(iptables)
 [ ! -e /proc/net/if_inet6 ] || programs+=(ip6tables)
+# At 0, IPv6 between the pods of a host bypasses the rules. Some sites' sysctl files set that.
+bridged=/proc/sys/net/bridge/bridge-nf-call-ip6tables
 
+filters_bridges() { [ "$(cat $bridged 2> /dev/null)" != 0 ]; }
 files() { if [ "$1" = iptables ]; then cat /dev/null "$folder"/*.v4; else cat /dev/null "$folder"/*.v6; fi; }
 hooked() { "$1" -w -t mangle -C "$2" -j "SLIPWAY-$2" 2> /dev/null; }
 # One transaction: declaring a chain empties it, and other chains stay as they are.
@@ -37,8 +40,10 @@ case ${1-} in
     for program in "${programs[@]}"; do
       restore "$program" "$(files "$program"; for hook in INPUT FORWARD; do hooked "$program" $hook || echo "-I $hook -j SLIPWAY-$hook"; done)"
     done
+    filters_bridges || echo 1 > $bridged
     state > "$loaded" ;;
   check)
+    filters_bridges || { echo "$bridged is 0, expected 1" >&2; exit 1; }
     [ "$(state)" = "$(cat "$loaded" 2> /dev/null)" ] || { echo "The firewall's rules are not those in $folder" >&2; exit 1; } ;;
   unload)
     for program in "${programs[@]}"; do

@@ -1,43 +1,10 @@
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { sampleFactsOf, samplePlan } from '@/lib/plan/samples';
+import { sampleFactsOf } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
 import { quote } from '@/lib/text/quote';
-import { scriptFile } from '@/lib/text/script-file';
-import { firewall, podFirewall } from './firewall';
 import { hostRules, podRules } from './firewall-rules';
+import { hasNamespaces, inputs, onNetwork } from './testing/on-network';
 import { verifyFirewall } from './verify';
-
-function inputs(change: (plan: Plan) => void = () => {}) {
-  const plan = samplePlan((each) => {
-    each.adminNetworks = ['host-subnets', 'fd00::50'];
-    change(each);
-  }, 'rainbond-three-hosts');
-  const facts = sampleFactsOf(plan);
-  return plan.hosts.map((host) => ({ plan, facts, host }));
-}
-
-/** Runs commands on the network of testing/network.sh, whose hosts have the steps' files. */
-function onNetwork(commands: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'firewall-'));
-  for (const [index, input] of inputs().entries()) {
-    const own = join(folder, 'abc'.charAt(index));
-    mkdirSync(own);
-    const place = { phase: 'prepare', needs: [] };
-    for (const { path, content } of [firewall, podFirewall].flatMap((make) => make(input, place).files))
-      writeFileSync(join(own, basename(path)), content);
-  }
-  const script = scriptFile('lib/runbook/closed/testing/network.sh', { folder });
-  const options = { input: commands, encoding: 'utf8' } as const;
-  const { status, stdout, stderr } = spawnSync('unshare', ['-mnpf', '--mount-proc', 'bash', '-c', script], options);
-  expect(status, stderr).toBe(0);
-  return stdout;
-}
-
-const hasNamespaces = spawnSync('unshare', ['-mn', 'iptables', '-t', 'mangle', '-S']).status === 0;
 
 describe.skipIf(!hasNamespaces)('in the kernel', () => {
   test('admits each client to its ports only', () => {
@@ -56,6 +23,10 @@ describe.skipIf(!hasNamespaces)('in the kernel', () => {
         open: '10.0.0.11:443 10.0.0.12:443 10.96.0.1:443 10.0.0.12:10250 10.0.0.50:3306 10.0.0.12:30080',
         filtered: `10.0.0.11:6060 10.244.1.1:6060 10.0.0.12:6060 10.0.0.12:7070 10.0.0.11:3306 10.0.0.12:3306 10.96.0.11:3306
           10.0.0.11:12379 10.0.0.12:2379`,
+      },
+      'neighbour-a': {
+        open: '10.244.1.5:8080',
+        filtered: 'fe80::5%eth0:8080 fe80::1%eth0:6060 fe80::1%eth0:443 fe80::1%eth0:9100',
       },
       'pod-b': { open: '10.96.0.1:443', filtered: '10.96.0.11:3306' },
     }).flatMap(([from, states]) =>
@@ -78,11 +49,14 @@ firewall a load; once=$(rules); firewall a load
 on a ip6tables -t mangle -D INPUT 1
 firewall a check || echo noticed
 firewall a load; firewall a check
+on a bash -c 'echo 0 > /proc/sys/net/bridge/bridge-nf-call-ip6tables'
+firewall a check || echo bypassed
+firewall a load; firewall a check
 echo '-A SLIPWAY-INPUT --no-such-option' >> "$folder/a/pods.v4"
 ! firewall a load && [ "$(rules)" = "$once" ] && echo kept
 firewall a unload; firewall a unload
 [ "$(rules)" = "$before" ] && echo gone`);
-    expect(said.trim().split('\n')).toEqual(['same', 'noticed', 'kept', 'gone']);
+    expect(said.trim().split('\n')).toEqual(['same', 'noticed', 'bypassed', 'kept', 'gone']);
   });
 
   test('the install’s test fails without the firewall and passes with it', () => {

@@ -14,7 +14,7 @@ const unitPath = `/etc/systemd/system/${unitName}`;
 const unit = `[Unit]
 Description=Slipway's host firewall
 DefaultDependencies=no
-After=local-fs.target systemd-modules-load.service nftables.service iptables.service ip6tables.service netfilter-persistent.service
+After=local-fs.target systemd-modules-load.service systemd-sysctl.service nftables.service iptables.service ip6tables.service netfilter-persistent.service
 Wants=network-pre.target
 Before=network-pre.target kubelet.service
 

@@ -1,11 +1,13 @@
+import { isOutside } from '@/lib/modules/entry/of-plan';
 import { adminNetworksOf, admits } from '@/lib/plan/network/admin-networks';
 import { accessOf, isClosedToPods, type PortAccess, privateNamespacesOf } from '@/lib/plan/network/port-access';
-import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { consoleTlsOf } from '@/lib/plan/rainbond/console-tls';
+import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
-import type { Context } from '../context';
 import type { Step, StepFile } from '../runbook';
 import { sha256 } from '../sha256';
-import { file, stampPath, step } from '../step';
+import { file, stampPath, step, stepId } from '../step';
 import { type FirewallHost, firewallFolder } from './firewall';
 import { sshPortsOf } from './firewall-rules';
 
@@ -64,26 +66,54 @@ export function verifyFirewall({ plan, facts, host, cluster }: FirewallHost, nee
   return test('verify-firewall', host.name, needs, script);
 }
 
-const pods = (image: string) => `apiVersion: v1
-kind: Namespace
-metadata: {name: slipway-verify-closed}
----
+const neighbourPort = 8081;
+type Relay = { port: number; address: string };
+
+/** Two gateways, so that one is another host's wherever the pod runs, and the entry. */
+function consoleRelays(plan: Plan): Relay[] {
+  const { application } = plan.entry;
+  const gateways = hostsWithRole(plan, 'gateway').slice(0, 2).map(internalAddressOf);
+  const addresses = new Set([...gateways, ...(application.kind === 'none' ? [] : [application.address])]);
+  return [...addresses].map((address, index) => ({ port: 4430 + index, address }));
+}
+
+/** `client` stands for an application. `neighbour` and `host` provide its IPv6 targets, and show that they answer. */
+function pods(image: string, relays: Relay[]): string {
+  const serve = (port: number, program: string) => `while :; do nc -l -p ${port} -e ${program} || sleep 1; done & `;
+  const servers = {
+    client: relays.map(({ port, address }) => serve(port, `nc -w 8 ${quote(address)} 443`)).join(''),
+    neighbour: serve(neighbourPort, 'true'),
+    host: '',
+  };
+  const daemonSets = Object.entries(servers).map(
+    ([app, script]) => `---
 apiVersion: apps/v1
 kind: DaemonSet
-metadata: {name: client, namespace: slipway-verify-closed}
+metadata: {name: ${app}, namespace: slipway-verify-closed}
 spec:
-  selector: {matchLabels: {app: client}}
+  selector: {matchLabels: {app: ${app}}}
   template:
-    metadata: {labels: {app: client}}
+    metadata: {labels: {app: ${app}}}
     spec:
+      hostNetwork: ${app === 'host'}
       terminationGracePeriodSeconds: 0
       automountServiceAccountToken: false
       tolerations: [{operator: Exists}]
       containers:
-      - {name: client, image: ${JSON.stringify(image)}, imagePullPolicy: IfNotPresent, command: [sleep, "3600"]}
-`;
+      - {name: ${app}, image: ${JSON.stringify(image)}, imagePullPolicy: IfNotPresent, command: [sh, -c, ${JSON.stringify(`${script}sleep 3600`)}]}
+`,
+  );
+  return `apiVersion: v1
+kind: Namespace
+metadata: {name: slipway-verify-closed, labels: {pod-security.kubernetes.io/enforce: privileged}}
+${daemonSets.join('')}`;
+}
 
-export function verifyIsolation({ plan, first, hosts }: Context, probeImage: string, needs: string[]): Step {
+type Nodes = { plan: Plan; first: { name: string }; hosts: readonly { name: string }[] };
+
+export function verifyIsolation({ plan, first, hosts }: Nodes, probeImage: string, needs: string[]): Step {
+  const tls = consoleTlsOf(plan);
+  const relays = tls ? consoleRelays(plan) : [];
   const manifest = '/run/slipway/verify-isolation/pods.yaml';
   const closed = plan.hosts.flatMap((host) => targets(host, tcpPorts(plan, host, isClosedToPods)));
   const portOf = (target: string) => target.split(':')[1];
@@ -93,10 +123,17 @@ export function verifyIsolation({ plan, first, hosts }: Context, probeImage: str
     manifest,
     count: hosts.length,
     ports: sample.join(' '),
+    neighbour_port: neighbourPort,
+    domain: tls?.domain ?? '',
+    relays: relays.map(({ port, address }) => `${port}=${address}`).join(' '),
+    balancer: isOutside(plan.entry.application) ? plan.entry.application.address : '',
     services: privateNamespacesOf(plan)
       .flatMap(({ name, services }) => services.map((service) => `${name}/${service}`))
       .join(' '),
   });
   const state = `kubectl get nodes,networkpolicies -A -o 'jsonpath={range .items[*]}{.metadata.uid} {.metadata.generation} {end}'`;
-  return test('verify-isolation', first.name, needs, script, state, [file(manifest, '0600', pods(probeImage))]);
+  const route = tls ? [stepId('rainbond-console-https', first)] : [];
+  return test('verify-isolation', first.name, [...needs, ...route], script, state, [
+    file(manifest, '0600', pods(probeImage, relays)),
+  ]);
 }

@@ -1,6 +1,7 @@
 import { isOutside } from '@/lib/modules/entry/of-plan';
 import { setsUpConsole } from '@/lib/plan/rainbond/console-setup';
 import { consoleTlsOf } from '@/lib/plan/rainbond/console-tls';
+import { gatewayConnectSeconds } from '@/lib/plan/rainbond/gateway';
 import { scriptFile } from '@/lib/text/script-file';
 import type { SecretSpec, Step } from '../runbook';
 import { file, stillHolds, waitFor } from '../step';
@@ -33,7 +34,7 @@ const streams = 'websocket|[/_]sse|/mcp/|logs?(/|$)|proxy|plugins|download|expor
 function manifests(domain: string, admitted: string[]): string {
   const forward = (idleSeconds: number) => `backends: [{serviceName: rbd-app-ui, servicePort: 7070}]
     websocket: true
-    timeout: {connect: 2s, send: ${idleSeconds}s, read: ${idleSeconds}s}
+    timeout: {connect: ${gatewayConnectSeconds}s, send: ${idleSeconds}s, read: ${idleSeconds}s}
     plugins:
     - {name: ip-restriction, enable: true, config: {whitelist: ${JSON.stringify(admitted)}}}
     - {name: redirect, enable: true, config: {http_to_https: true}}`;

@@ -1,5 +1,5 @@
 #!/bin/bash
-# For tests, inside `unshare -mnpf`: two hosts with a pod each, an administrator and a stranger, as network namespaces on one switch.
+# For tests, inside `unshare -mnpf`: two hosts with two pods each, an administrator and a stranger, as network namespaces on one switch.
 # The hosts have flannel's masquerading and some of kube-proxy's rules. Then it runs the commands on standard input, which may use `on` and `try`.
 : "${folder?with a firewall folder for each of a and b}"
 . lib/runbook/closed/connects.sh
@@ -25,14 +25,24 @@ address add $3/64 dev eth0 nodad
 link set eth0 up
 route add default dev eth0"
 }
+pod() { # NAME HOST HOST-NUMBER NUMBER
+  machine "$1"
+  ip -n "$2" link add "veth$4" up master cni0 type veth peer name eth0 netns "$1"
+  ip -n "$1" -batch - <<< "address add 10.244.$3.$4/24 dev eth0
+link set eth0 addrgenmode none
+address add fe80::$4/64 dev eth0 nodad
+link set eth0 up
+route add default via 10.244.$3.1"
+}
 node() { # NAME NUMBER
   plug "$1" "10.0.0.1$2" "fd00::1$2"
-  machine "pod-$1"
-  ip -n "$1" link add cni0 up type veth peer name eth0 netns "pod-$1"
-  ip -n "$1" address add "10.244.$2.1/24" dev cni0
-  ip -n "pod-$1" -batch - <<< "address add 10.244.$2.5/24 dev eth0
-link set eth0 up
-route add default via 10.244.$2.1"
+  ip -n "$1" -batch - <<< "link add cni0 type bridge
+link set cni0 addrgenmode none
+address add 10.244.$2.1/24 dev cni0
+address add fe80::1/64 dev cni0 nodad
+link set cni0 up"
+  pod "pod-$1" "$1" "$2" 5
+  pod "neighbour-$1" "$1" "$2" 6
   on "$1" bash -c 'echo 1 > /proc/sys/net/ipv4/ip_forward'
   on "$1" iptables-restore <<< "*nat
 -A PREROUTING -p tcp -d 10.96.0.1 --dport 443 -j DNAT --to 10.0.0.11:6443
@@ -48,7 +58,7 @@ COMMIT
 *mangle
 :KUBE-IPTABLES-HINT - [0:0]
 COMMIT"
-  listen "$1" 22 80 443 2379 3306 6060 6443 7070 8443 9100 10250 12379
+  listen "$1" 22 53 80 443 2379 3306 6060 6443 7070 8443 9100 10250 12379
   listen "pod-$1" 8080
 }
 node a 1
