@@ -27,9 +27,11 @@ test('a node creates or joins the cluster only when its balancer runs and every 
 
 test('only a node that is no gateway balances goodrain.me, and no step connects through the load balancer', () => {
   expect(config(install, 'node-1', 'gateways')).toBeUndefined();
-  expect(config(install, 'node-3', 'gateways')?.match(/10\.0\.0\.\d+:443/g)).toEqual([
-    '10.0.0.11:443',
-    '10.0.0.12:443',
+  expect(config(install, 'node-3', 'gateways')?.match(/10\.0\.0\.\d+:443.*/g)).toEqual([
+    '10.0.0.11:443 check',
+    '10.0.0.12:443 check',
+    '10.0.0.11:443 check port 80',
+    '10.0.0.12:443 check port 80',
   ]);
   const connecting = install.steps.filter(({ act, verify }) =>
     /10\.0\.0\.101:\d|http_ask 10\.0\.0\.101/.test(act + verify),
