@@ -93,3 +93,9 @@ test('only the gateway’s ConfigMap gets the timeouts and the key ring, and it 
   });
   expect(other).toEqual({ apisix: { proxy_mode: 'http&stream' } });
 });
+
+test('the gateway’s settings are in block style, because APISIX reads numbers in flow style as strings', () => {
+  const [{ text }] = rendered({ apisix: true }, 'name: apisix-gw-config.yaml\ntext: |\n    apisix:\n');
+  expect(text).toMatch(/^ +keepalive_requests: 1$/m);
+  expect(text).not.toMatch(/[{[]/);
+});

@@ -1,3 +1,4 @@
+import { stringify } from 'yaml';
 import { rainbondOf } from '@/lib/modules/of-plan';
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
 import { gatewayConnectSeconds } from '@/lib/plan/rainbond/gateway';
@@ -46,9 +47,17 @@ const nginxConfig = {
 /** APISIX's published default keys, reversed. The controller encrypts with the second, and trying the first aborts a TLS handshake in 3.9. */
 const keyring = ['edd1c9f0985e76a2', 'qeddd145sfvddff3'];
 
+/** sed: block-style YAML at group 1's indent. In JSON style APISIX's parser reads numbers as strings, and every request fails. */
+const asBlock = (fields: object): string =>
+  stringify(fields, { lineWidth: 0, defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN' })
+    .trimEnd()
+    .split('\n')
+    .map((line) => `\\1${line.replace(/[\\&/]/g, '\\$&')}`)
+    .join('\\n');
+
 const gatewayEdits = [
   '/^ *name: apisix-gw-config\\.yaml *$/,/^---/{',
-  `s/^( {4})apisix: *$/\\1nginx_config: ${JSON.stringify(nginxConfig)}\\n&\\n\\1  data_encryption: ${JSON.stringify({ keyring })}/`,
+  `s/^( {4})apisix: *$/${asBlock({ nginx_config: nginxConfig, apisix: { data_encryption: { keyring } } })}/`,
   '}',
 ];
 
