@@ -10,6 +10,7 @@ export default function setUp(): () => void {
   const env = { ...process.env, ...labOfWorker(0), LAB_KEEP_NETWORK: '' };
   execFileSync(path.resolve('lab/lab'), ['network'], { env });
   return () => {
-    if (!process.env.SLIPWAY_E2E_KEEP) execFileSync(path.resolve('lab/lab'), ['down'], { env });
+    if (!process.env.SLIPWAY_E2E_KEEP && !process.env.SLIPWAY_E2E_PLAN)
+      execFileSync(path.resolve('lab/lab'), ['down'], { env });
   };
 }
