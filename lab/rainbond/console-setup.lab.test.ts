@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { notEmptyCode } from '@/lib/runbook/rainbond/test-server';
 import { scriptFile } from '@/lib/text/script-file';
 import { LoopbackConsole } from './testing';
 
@@ -145,7 +146,7 @@ describe('the test application', () => {
       'deploy-application',
       {
         ...{ console_url: rainbond.url, entry_url: '', image: 'goodrain.me/a/b', repository: 'a/b', folder: '.' },
-        ...{ administrator: 'admin', password_file, port: 8080, storage_class: 'shared' },
+        ...{ administrator: 'admin', password_file, port: 8080, not_empty: notEmptyCode, storage_class: 'shared' },
       },
       commands,
     );
