@@ -76,7 +76,7 @@ describe('a change selects', () => {
 });
 
 test('a derived case has the pages of its base that it does not replace', () => {
-  const pages = goldenOf(named('smoke'), files);
+  const pages = goldenOf({ ...named('smoke'), golden: ['rainbond-three-hosts'] }, files);
   const ending = (end: string) => pages.filter((page) => page.endsWith(end));
   expect(ending('/graph.txt')).toEqual([`${golden}/rainbond-three-hosts/out/graph.txt`]);
   expect(ending('/node-1/kubeadm-init.txt')).toHaveLength(1);
