@@ -7,8 +7,9 @@ const plan = newPlan('shop', 'rainbond-three-hosts');
 
 test.each([
   [5, 1, true],
-  [undefined, 3, false],
-  [undefined, 8, true],
+  [120, 1, false],
+  [120, 3, true],
+  [undefined, 8, false],
 ])(
   'with a failover time of %s, a drill of %d min warns that pods move: %s',
   (applicationFailoverSeconds, minutes, warns) => {

@@ -16,7 +16,8 @@ export function drillRisks(
   const down = new Set(names.flatMap((name) => downWithout(model, name)));
   const below = [...down].map((id) => ({ text: `availability.capabilities.${id}` }));
   const seconds = model.times.evictionSeconds;
-  const evicts = hasWorker(model, names) && seconds < minutes * 60;
+  // With Kubernetes' default of 300 s, only the longest drill moves pods, which is its purpose.
+  const evicts = hasWorker(model, names) && seconds < Math.min(minutes * 60, 300);
   return [
     ...(evicts ? [{ text: 'risk.moves', values: { seconds } }] : []),
     ...(backedUp ? [] : [{ text: 'risk.no-backup' }]),
