@@ -23,7 +23,7 @@ test('limits.nofile: a million passes, and so does infinity in both of its spell
     expect(judged(openFiles, `soft ${found}\nceiling 1048576\n`)).toMatchObject({ state: 'passed' });
 });
 
-const context = contextOf(samplePlan());
+const context = contextOf({ plan: samplePlan() });
 const [host] = context.plan.hosts;
 if (!host) throw new Error('a host is expected');
 
