@@ -6,6 +6,7 @@ import type { z } from 'zod';
 import { actions, routes, operations as table } from '@/lib/auth/access';
 import { createToken } from '@/lib/auth/access-token';
 import type { Permission, SessionUser } from '@/lib/auth/permissions';
+import { operations as clusterOperations } from '@/lib/operations/registry';
 import { placeOfHost } from '@/lib/plan/place';
 import { sampleBundle, sampleFactsOf, samplePlan } from '@/lib/plan/samples';
 import { saveFacts } from '@/lib/store/facts';
@@ -180,4 +181,29 @@ test('the reference is valid OpenAPI 3.1 and has every route for scripts', async
   // Each large schema is there once.
   expect(JSON.stringify(document).length).toBeLessThan(150_000);
   expect(JSON.stringify(document)).toContain('{"$ref":"#/components/schemas/Plan"}');
+});
+
+test.each([
+  ['POST operations/reset/preview', { form: { only: 'node-3' } }, 'form.only', 'form.skip'],
+  ['POST operations/reset', { form: { skip: '', Skip: 'a' }, runbookSha256: '0'.repeat(64) }, 'form.Skip', 'form.skip'],
+  ['POST operations/restart-hosts/preview', { form: { hosts: ['a'] } }, 'form.hosts', 'form.only, form.accept'],
+  ['POST operations/reset/preview', { form: { form: { skip: 'a' } } }, 'form.form', 'form.skip'],
+  ['POST operations/reset/preview', '{"form":{"__proto__":"a"}}', 'form.__proto__', 'form.skip'],
+  ['POST operations/reset/preview', { skip: 'a' }, 'skip', 'form'],
+  ['POST operations/reset/preview?skip=a', {}, 'skip', 'form'],
+  ['POST operations/install/preview', { form: { host: 'a' } }, 'form.host', '-'],
+  ['POST console-move/preview', { form: { node: 'a' } }, 'form.node', 'form.host'],
+  ['POST console-move', { form: { node: 'a' } }, 'form.node', 'form.host'],
+])('%s refuses %j, and lists the known fields', async (route, body, found, known) => {
+  expect(await call(route.replace(' ', ' /plans/none/'), body)).toMatchObject({
+    status: 400,
+    body: { error: 'unknown-fields', values: { found }, message: expect.stringContaining(known) },
+  });
+});
+
+test('every operation accepts all fields of its own form', async () => {
+  for (const { name, form } of Object.values(clusterOperations)) {
+    const { body } = await call(`POST /plans/none/operations/${name}/preview`, { form: form.parse({}) });
+    expect(body.error, name).toBe('no-such-plan');
+  }
 });

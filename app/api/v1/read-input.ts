@@ -3,9 +3,10 @@ import { en, zhCN } from 'zod/locales';
 import { ActionFailure } from '@/lib/auth/action-failure';
 import { checkTexts } from '@/lib/auth/check-texts';
 import type { Language } from '@/lib/i18n/languages';
+import { operationNames, operations } from '@/lib/operations/registry';
 import type { Operation } from './operation';
 
-type Field = { type?: string; anyOf?: Field[]; oneOf?: Field[] };
+type Field = { type?: string; anyOf?: Field[]; oneOf?: Field[]; properties?: Record<string, Field> };
 export type InputSchema = { properties?: Record<string, Field>; required?: string[] };
 
 const schemas = new WeakMap<z.ZodType, InputSchema>();
@@ -54,8 +55,20 @@ async function givenIn(request: Request, operation: Operation, inPath: Record<st
 }
 
 /**
+ * A misspelt field would otherwise be dropped and its default used, which can mean "all hosts".
+ *
+ * @param prefix path of `given` in the request, such as `form.`
+ * @throws ActionFailure `unknown-fields`
+ */
+function refuseUnknownFields(given: object, known: string[], prefix = ''): void {
+  const unknown = Object.keys(given).filter((name) => !known.includes(name));
+  const listed = (names: string[]) => names.map((name) => prefix + name).join(', ') || '-';
+  if (unknown.length > 0) throw new ActionFailure('unknown-fields', { found: listed(unknown), known: listed(known) });
+}
+
+/**
  * The input of an operation, checked.
- * @throws ActionFailure `invalid-input` with a sentence for each field, `body-not-json`, `body-no-object`
+ * @throws ActionFailure `invalid-input` with a sentence for each field, `unknown-fields`, `body-not-json`, `body-no-object`
  */
 export async function readInput(
   request: Request,
@@ -64,12 +77,12 @@ export async function readInput(
   language: Language,
 ): Promise<unknown> {
   const given = await givenIn(request, operation, inPath);
-  const known = Object.keys(inputSchemaOf(operation).properties ?? {});
-  const unknown = Object.keys(given).filter((name) => !known.includes(name));
-  // A misspelt field would be left out without a word, and its default taken.
-  if (unknown.length > 0) {
-    throw new ActionFailure('unknown-fields', { found: unknown.join(', '), known: known.join(', ') || '-' });
-  }
+  const { properties = {} } = inputSchemaOf(operation);
+  refuseUnknownFields(given, Object.keys(properties));
+  // Before parsing, which drops unknown fields or reports only their types.
+  const named = operationNames.find((name) => name === given.operation);
+  const form = named ? operations[named].form.shape : properties.form?.properties;
+  if (form && given.form && typeof given.form === 'object') refuseUnknownFields(given.form, Object.keys(form), 'form.');
   const { localeError } = language === 'zh' ? zhCN() : en();
   const parsed = operation.definition.input.safeParse(given, { error: localeError });
   if (parsed.success) return checkTexts(parsed.data);
