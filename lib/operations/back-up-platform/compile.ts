@@ -11,6 +11,7 @@ import { step } from '@/lib/runbook/step';
 import { clusterCaOutput, snapshotParts } from '@/lib/runbook/transfer';
 import { type ScriptParameters, scriptFile } from '@/lib/text/script-file';
 import { backupStep } from '../back-up-mysql/compile';
+import { backupSource } from '../volumes/load-state';
 import type { ClusterVolumes } from '../volumes/look';
 import {
   buildFolder,
@@ -33,7 +34,7 @@ export type BackupOrder = {
   /** How many backups stay, and how many local snapshots of each kind. */
   keep: { backups: number; snapshots: number };
   /** Null without a target. */
-  remote: ({ location: string } & Pick<ClusterVolumes, 'volumes' | 'leftOut'>) | null;
+  remote: ({ location: string } & Pick<ClusterVolumes, 'volumes' | 'leftOut'> & Partial<ClusterVolumes>) | null;
 };
 
 const script = (name: string, parameters: ScriptParameters = {}) =>
@@ -104,7 +105,7 @@ function snapshotSteps({ plan, host, keep: { snapshots: newest } }: BackupOrder)
 
 function remoteSteps(
   { plan, host, keep }: BackupOrder,
-  { location, volumes, leftOut }: NonNullable<BackupOrder['remote']>,
+  { location, volumes, leftOut, kept = [] }: NonNullable<BackupOrder['remote']>,
   local: Step[],
 ): Step[] {
   const common = { host: host.name, observe: 'exit 1' };
@@ -154,7 +155,7 @@ function remoteSteps(
         transfer: {
           kind: 'save',
           part: volumePart(volume),
-          ...onMounted('pack_folder "$volume0"', volume),
+          ...onMounted('pack_folder "$volume0"', backupSource(volume, kept)),
         },
         verify: claimIsBound(volume),
       }),

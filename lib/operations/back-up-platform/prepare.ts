@@ -8,6 +8,7 @@ import { installedByKubeadm } from '../installed-by-kubeadm';
 import { type Prepared, refusal, type Said, type Section } from '../prepared';
 import { chosenControlPlane } from '../reached-host';
 import { unfinishedRestore } from '../restore-platform/progress';
+import { backupSource } from '../volumes/load-state';
 import { lookAtVolumes } from '../volumes/look';
 import { nameOf } from '../volumes/steps';
 import { type BackupOrder, compilePlatformBackup, dumpedDatabase } from './compile';
@@ -47,7 +48,7 @@ function sectionsOf({ plan, remote, keep }: BackupOrder): Section[] {
       { title: { text: 'has.local' }, lines: local },
       { title: { text: 'lacks.title' }, lines: [...lines('lacks.target'), ...externalParts(plan)] },
     ];
-  const { location, volumes, leftOut } = remote;
+  const { location, volumes, leftOut, kept = [] } = remote;
   const named = (text: string, claims: Parameters<typeof nameOf>[0][]): Said[] =>
     claims.length > 0 ? [{ text, values: { claims: claims.map(nameOf) } }] : [];
   return [
@@ -62,10 +63,10 @@ function sectionsOf({ plan, remote, keep }: BackupOrder): Section[] {
     },
     {
       title: { text: 'volumes.title', values: { count: volumes.length } },
-      lines: (['idle', 'live'] as const).flatMap((use) =>
+      lines: (['idle', 'live', 'copy'] as const).flatMap((use) =>
         named(
           `volumes.${use}`,
-          volumes.filter((each) => each.use === use),
+          volumes.filter((each) => (backupSource(each, kept) === each ? each.use : 'copy') === use),
         ),
       ),
     },

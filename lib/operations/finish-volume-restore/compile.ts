@@ -7,15 +7,18 @@ import {
   unused,
   type VolumeOrder,
 } from '../restore-volume/compile';
+import { loadMark, markLoad } from '../volumes/load-state';
 import { claimIsBound, onMounted } from '../volumes/steps';
 
 /** Both ways start the application, which a restore that failed has left stopped. */
 export function compileVolumeFinish(order: VolumeOrder, rollback: boolean): Runbook {
   const { volume, copy } = order;
   const kept = `-n ${volume.namespace} persistentvolumeclaim ${copy} --ignore-not-found`;
+  const guard = `load=$(kubectl get ${kept} -o 'jsonpath={.metadata.annotations.${loadMark.replace('.', '\\.')}}')
+[ "$load" != unfinished ] || { echo 'The volume is only partly written, so ${copy} is still needed. Resume the restore, or roll back' >&2; exit 1; }`;
   const back: Draft = {
     action: 'restore-volume-rollback',
-    act: unused(volume),
+    act: `${unused(volume)}\n${markLoad(volume, copy, 'unfinished')}`,
     transfer: {
       kind: 'local',
       ...onMounted('pack_folder "$volume1" | replace_folder "$volume0"', volume, { more: [copy] }),
@@ -25,10 +28,10 @@ export function compileVolumeFinish(order: VolumeOrder, rollback: boolean): Runb
   };
   return inSequence(order, 'finish-volume-restore', [
     ...(rollback ? [stopApplication(volume), back] : []),
-    startApplication(volume),
+    startApplication(volume, rollback ? markLoad(volume, copy, 'finished') : guard),
     {
       action: 'restore-volume-release',
-      act: `kubectl delete ${kept} --timeout=300s`,
+      act: `${guard}\nkubectl delete ${kept} --timeout=300s`,
       verify: `left=$(kubectl get ${kept} -o name)\n[ -z "$left" ]`,
       estimateSeconds: 5,
     },

@@ -3,7 +3,8 @@ import { installedByKubeadm } from '../installed-by-kubeadm';
 import { type Prepared, refusal } from '../prepared';
 import { chosenControlPlane } from '../reached-host';
 import { momentOf } from '../snapshots/chosen-snapshot';
-import { type KeptCopy, lookAtVolumes } from '../volumes/look';
+import { type KeptCopy, markLoad, neededCopy } from '../volumes/load-state';
+import { lookAtVolumes } from '../volumes/look';
 import { nameOf } from '../volumes/steps';
 import { compileVolumeFinish } from './compile';
 import type { finishVolumeRestore } from './operation';
@@ -29,6 +30,11 @@ export async function prepareVolumeFinish(
   const values = { volume: nameOf(kept), copy: idOf(kept), time: momentOf(kept) };
   if (rollback && !kept.complete) return { ...known, ...refusal('incomplete', values) };
   if (rollback && !volume) return { ...known, ...refusal('no-claim', values) };
+  const needed = neededCopy(kept, all);
+  if (needed && !(rollback && needed === kept))
+    return { ...known, ...refusal('unfinished', { ...values, copy: idOf(needed), time: momentOf(needed) }) };
+  if (!rollback && kept.complete && kept.load === 'unknown')
+    return { ...known, ...refusal('unconfirmed', { ...values, command: markLoad(kept, kept.copy, 'finished') }) };
   const host = await chosenControlPlane(plan, '');
   return {
     ...known,

@@ -6,6 +6,7 @@ import { type StepDraft, step } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import { clusterRunbook } from '../back-up-mysql/compile';
 import { loadOf } from '../restore-platform/compile';
+import { markLoad } from '../volumes/load-state';
 import { type Claim, claimExists, claimIsBound, mountFunctions, onMounted, volumePart } from '../volumes/steps';
 
 /** `node`: of a volume that is tied to one. `copy`: the claim for its current data. */
@@ -39,9 +40,10 @@ export const stopApplication = (volume: Claim): Draft => ({
   estimateSeconds: 30,
 });
 
-export const startApplication = (volume: Claim): Draft => ({
+/** @param first bash that runs before the workloads start */
+export const startApplication = (volume: Claim, first: string): Draft => ({
   action: 'restore-volume-start',
-  act: `${workloads(volume)}\nfor workload in $workloads; do resume ${volume.namespace} "$workload"; done`,
+  act: `${first}\n${workloads(volume)}\nfor workload in $workloads; do resume ${volume.namespace} "$workload"; done`,
   verify: `${workloads(volume)}
 for workload in $workloads; do kubectl -n ${volume.namespace} rollout status "$workload" --timeout=600s; done`,
   deadlineSeconds: { verify: 1800 },
@@ -77,11 +79,11 @@ export function compileVolumeRestore(order: VolumeOrder, backup: Manifest): Runb
     },
     {
       action: 'restore-volume-load',
-      act: `${unused(volume)}\n${keep}\nmark_complete`,
+      act: `${unused(volume)}\n${keep}\nmark_complete\n${markLoad(volume, copy, 'unfinished')}`,
       transfer: { ...load, ...onMounted('replace_folder "$volume0"', volume, { node }) },
       verify: claimIsBound(volume),
       estimateSeconds: 30,
     },
-    startApplication(volume),
+    startApplication(volume, markLoad(volume, copy, 'finished')),
   ]);
 }

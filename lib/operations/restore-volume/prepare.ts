@@ -5,7 +5,8 @@ import { type Prepared, refusal } from '../prepared';
 import { chosenControlPlane } from '../reached-host';
 import { chosenBackup } from '../restore-platform/chosen-backup';
 import { momentOf } from '../snapshots/chosen-snapshot';
-import { type KeptCopy, lookAtVolumes } from '../volumes/look';
+import { type KeptCopy, neededCopy } from '../volumes/load-state';
+import { lookAtVolumes } from '../volumes/look';
 import { type Claim, nameOf } from '../volumes/steps';
 import { compileVolumeRestore } from './compile';
 import type { restoreVolume } from './operation';
@@ -29,6 +30,8 @@ export async function prepareVolumeRestore(
   if ('problem' in look) return { ...known, ...refusal('unreadable', look) };
   const volume = look.volumes.find((each) => nameOf(each) === form.volume);
   if (!volume) return { ...known, ...refusal('no-claim', form) };
+  // A new copy would hold only the fragment.
+  if (neededCopy(volume, look.kept)) return { ...known, ...refusal('unfinished', form) };
   const copy = copyNameOf(volume, look.kept);
   const live = backup.volumes.some((each) => nameOf(each) === form.volume && each.use === 'live');
   const values = { copy: `${volume.namespace}/${copy}`, time: momentOf(backup) };

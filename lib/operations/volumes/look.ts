@@ -3,11 +3,11 @@ import { askCluster } from '@/lib/cluster/open-reader';
 import { isDisposableClaim, keptCopyLabel, rainbondNamespace } from '@/lib/runbook/backup-scope';
 import { type SavedVolume, savedVolumeSchema } from '@/lib/runbook/transfer';
 import { problemOf } from '../problem-of';
+import { type KeptCopy, loadMark } from './load-state';
+import { withRecordedLoads } from './recorded-loads';
 import { type Claim, nameOf } from './steps';
 
 type LeftOut = Claim & { why: 'disposable' | 'block' | 'single-pod' };
-/** The claim `copy` has what `claim` had before a restore. */
-export type KeptCopy = Claim & { copy: string; at: number; complete: boolean };
 export type ClusterVolumes = { volumes: SavedVolume[]; leftOut: LeftOut[]; kept: KeptCopy[] };
 
 type Objects = { claims: V1PersistentVolumeClaim[]; volumes: V1PersistentVolume[]; pods: V1Pod[] };
@@ -23,7 +23,9 @@ export async function lookAtVolumes(planId: string): Promise<ClusterVolumes | { 
       ]);
       return { claims, volumes, pods };
     });
-    return found ? sortVolumes(found) : { problem: 'kubeconfig' };
+    if (!found) return { problem: 'kubeconfig' };
+    const sorted = sortVolumes(found);
+    return { ...sorted, kept: await withRecordedLoads(planId, sorted.kept) };
   } catch (error) {
     return { problem: problemOf(error) };
   }
@@ -38,9 +40,18 @@ export function sortVolumes({ claims, volumes, pods }: Objects): ClusterVolumes 
     const claim = { namespace, claim: name };
     const original = labels?.[keptCopyLabel] && annotations?.[keptCopyLabel];
     const complete = annotations?.['slipway.io/copy-complete'] === 'true';
+    const mark = annotations?.[loadMark];
+    const load = mark === 'finished' || mark === 'unfinished' ? mark : 'unknown';
     // Anyone who can edit the claim can set the annotation, and the name goes into scripts.
     if (original && savedVolumeSchema.shape.claim.safeParse(original).success)
-      found.kept.push({ namespace, claim: original, copy: name, at: +new Date(creationTimestamp ?? 0), complete });
+      found.kept.push({
+        namespace,
+        claim: original,
+        copy: name,
+        at: +new Date(creationTimestamp ?? 0),
+        complete,
+        load,
+      });
     // An unbound claim has no data.
     if (object.status?.phase !== 'Bound') continue;
     const live = used.has(nameOf(claim));

@@ -1,0 +1,131 @@
+import type { V1PersistentVolumeClaim } from '@kubernetes/client-node';
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { runWith } from '@/lib/runbook/kubernetes/testing/host';
+import type { Runbook } from '@/lib/runbook/runbook';
+import { goldenInput } from '@/lib/runbook/testing';
+import { createPlan } from '@/lib/store/plans';
+import { type TestDatabase, testDatabase } from '@/lib/store/testing';
+import { compilePlatformBackup } from '../back-up-platform/compile';
+import { sampleManifest } from '../back-up-platform/testing/samples';
+import { compileVolumeRestore } from '../restore-volume/compile';
+import { prepareVolumeRestore } from '../restore-volume/prepare';
+import { sortVolumes } from '../volumes/look';
+import { compileVolumeFinish } from './compile';
+import { prepareVolumeFinish } from './prepare';
+
+const { plan } = goldenInput('rainbond-three-hosts');
+const host = plan.hosts[0] ?? expect.fail('no host');
+let claims: V1PersistentVolumeClaim[];
+vi.mock('@/lib/cluster/open-reader', () => ({ askCluster: async () => ({ claims, volumes: [], pods: [] }) }));
+vi.mock('../installed-by-kubeadm', () => ({ installedByKubeadm: async () => ({ plan, revision: 1 }) }));
+vi.mock('../reached-host', () => ({ chosenControlPlane: async () => host }));
+vi.mock('../restore-platform/chosen-backup', () => ({ chosenBackup: async () => ({ backup: sampleManifest(plan) }) }));
+
+let database: TestDatabase;
+let planId: string;
+beforeAll(async () => {
+  database = await testDatabase();
+  ({ planId } = await createPlan({ document: plan, userId: 'test' }));
+});
+afterAll(() => database.close());
+beforeEach(async () => {
+  await database.db.run.deleteMany();
+  claims = [{ metadata: { namespace: 'shop', name: 'manual7' }, status: { phase: 'Bound' } }];
+});
+
+const order = (copy: string, namespace = 'shop') => ({ plan, host, copy, volume: { namespace, claim: 'manual7' } });
+const restore = (copy: string) => compileVolumeRestore(order(copy), sampleManifest(plan));
+function addCopy(name: string, load?: string, complete = true) {
+  const labels = { 'slipway.io/kept-copy': 'manual7' };
+  const annotations = {
+    ...labels,
+    'slipway.io/copy-complete': `${complete}`,
+    ...(load && { 'slipway.io/load': load }),
+  };
+  claims.push({
+    metadata: { namespace: 'shop', name, labels, annotations, creationTimestamp: new Date(claims.length) },
+  });
+}
+let number = 0;
+async function record(runbook: Runbook, ...states: string[]) {
+  const stepId = runbook.steps.find(({ action }) => /-(load|rollback)$/.test(action))?.id ?? '';
+  const create = states.map((state, at) => ({ stepId, number: at + 1, state, startedAt: new Date() }));
+  const run = { planId, number: ++number, planRevision: 1, kind: runbook.kind, runbookSha256: '', createdBy: 'test' };
+  await database.db.run.create({ data: { ...run, state: 'failed', runbook: runbook as object, attempts: { create } } });
+}
+/** The outcomes of keeping the restored data, and of rolling back. */
+const outcomes = (copy: string) =>
+  Promise.all(
+    (['restored', 'previous'] as const).map(async (keep) => {
+      const { runbook, why } = await prepareVolumeFinish(planId, { copy: `shop/${copy}`, keep });
+      return runbook ? 'runs' : why?.code;
+    }),
+  );
+
+test.each([
+  ['finished', true, ['runs', 'runs']],
+  ['unfinished', true, ['unfinished', 'runs']],
+  [undefined, true, ['unconfirmed', 'runs']],
+  [undefined, false, ['runs', 'incomplete']],
+])('a copy marked %s (complete: %s) gives %j', async (load, complete, expected) => {
+  addCopy('copy-1', load, complete);
+  expect(await outcomes('copy-1')).toEqual(expected);
+});
+
+test.each([
+  [['failed'], 'unfinished'],
+  [['cancelled'], 'unfinished'],
+  [['failed', 'succeeded'], 'runs'],
+])('an earlier release’s load with the attempts %j gives %s', async (states, expected) => {
+  addCopy('copy-1');
+  await record(restore('copy-1'), ...states);
+  await record(compileVolumeFinish(order('copy-1', 'other'), true), 'succeeded');
+  expect(await outcomes('copy-1')).toEqual([expected, 'runs']);
+});
+
+test('an interrupted rollback can only be repeated', async () => {
+  addCopy('copy-1');
+  await record(restore('copy-1'), 'succeeded');
+  await record(compileVolumeFinish(order('copy-1'), true), 'failed');
+  expect(await outcomes('copy-1')).toEqual(['unfinished', 'runs']);
+});
+
+test('after two failed loads only the first copy can be rolled back to, until a load succeeds', async () => {
+  for (const copy of ['copy-1', 'copy-2']) {
+    addCopy(copy);
+    await record(restore(copy), 'failed');
+  }
+  expect(await outcomes('copy-1')).toEqual(['unfinished', 'runs']);
+  expect(await outcomes('copy-2')).toEqual(['unfinished', 'unfinished']);
+  await record(restore('copy-3'), 'succeeded');
+  expect(await outcomes('copy-1')).toEqual(['runs', 'runs']);
+});
+
+test('a half-written volume gets no second restore, and is backed up from its copy', async () => {
+  addCopy('copy-1', 'unfinished');
+  expect((await prepareVolumeRestore(planId, { backup: '', volume: 'shop/manual7' })).why?.code).toBe('unfinished');
+  const remote = { location: '/mnt', ...sortVolumes({ claims, volumes: [], pods: [] }) };
+  const { steps } = compilePlatformBackup({ plan, host, remote, keep: { backups: 1, snapshots: 1 } });
+  expect(steps.find(({ action }) => action === 'back-up-volume')?.transfer).toMatchObject({
+    part: 'volume_shop_manual7.tar',
+    locate: expect.stringMatching(/claims='?copy-1/),
+  });
+});
+
+test('loads and rollbacks are marked unfinished before they write, and finished only by the next step', () => {
+  for (const { steps } of [restore('copy-1'), compileVolumeFinish(order('copy-1'), true)]) {
+    const at = steps.findIndex(({ action }) => /-(load|rollback)$/.test(action));
+    const kubectl = '[[ $* != *annotate* ]] || echo "$*"';
+    const marks = steps.slice(at, at + 2).map(({ act }) => runWith({ kubectl }, act).said.match(/load=\w+/g));
+    expect(marks).toEqual([['load=unfinished'], ['load=finished']]);
+  }
+});
+
+test.each([
+  ['unfinished', 1],
+  ['finished', 0],
+])('with a copy marked %s, each step of Finish exits with %i', (mark, code) => {
+  const kubectl = `[[ $* != *annotations* ]] || echo ${mark}`;
+  const { steps } = compileVolumeFinish(order('copy-1'), false);
+  expect(steps.map(({ act }) => runWith({ kubectl }, act).exitCode)).toEqual([code, code]);
+});

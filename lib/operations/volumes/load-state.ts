@@ -1,0 +1,25 @@
+import type { SavedVolume } from '@/lib/runbook/transfer';
+import { type Claim, nameOf } from './steps';
+
+/** On a kept copy: whether the last load or rollback wrote all files of its volume. Both begin by emptying the volume. */
+export const loadMark = 'slipway.io/load';
+type LoadState = 'finished' | 'unfinished' | 'unknown';
+
+/** The claim `copy` has what `claim` had before a restore. */
+export type KeptCopy = Claim & { copy: string; at: number; complete: boolean; load: LoadState };
+
+/** bash */
+export const markLoad = ({ namespace }: Claim, copy: string, state: 'finished' | 'unfinished'): string =>
+  `kubectl -n ${namespace} annotate --overwrite persistentvolumeclaim ${copy} ${loadMark}=${state}`;
+
+/** The copy with the last complete data of a half-written volume. It is the oldest: later ones were made from the fragment. */
+export const neededCopy = (volume: Claim, kept: KeptCopy[]): KeptCopy | undefined =>
+  kept
+    .filter((each) => nameOf(each) === nameOf(volume) && each.complete && each.load === 'unfinished')
+    .toSorted((a, b) => a.at - b.at)[0];
+
+/** The claim that a backup reads for a volume. If its application was started again by hand, the volume has the newer data. */
+export function backupSource(volume: SavedVolume, kept: KeptCopy[]): Claim {
+  const needed = volume.use === 'idle' && neededCopy(volume, kept);
+  return needed ? { namespace: needed.namespace, claim: needed.copy } : volume;
+}
