@@ -47,3 +47,10 @@ it('starts with one that has expired, and says so', () => {
   expect(write.mock.calls.join()).toContain('the certificate has expired');
   write.mockRestore();
 });
+
+it('re-encodes joined certificates and a key with attributes', () => {
+  const [a, b] = [read('a.pem', 'a.key'), read('b.pem', 'b.key')];
+  writeFileSync(file('joined.pem'), `${a?.cert.trim()}${b?.cert}`);
+  writeFileSync(file('bag.key'), `Bag Attributes\n${a?.key}`);
+  expect(read('joined.pem', 'bag.key')).toEqual({ cert: `${a?.cert}${b?.cert}`, key: a?.key });
+});

@@ -1,7 +1,9 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
+import { createSecureContext } from 'node:tls';
 import { log } from '@/lib/log/log';
+import { certificatesPem, privateKeyPem } from '@/lib/text/pem';
 import { type Environment, EnvironmentError } from './environment';
 
 export type Certificate = { cert: string; key: string };
@@ -16,8 +18,8 @@ type Files = Pick<Environment, 'SLIPWAY_TLS_CERT_FILE' | 'SLIPWAY_TLS_KEY_FILE'>
 export function readCertificate(files: Files, now = new Date()): Certificate | null {
   const { SLIPWAY_TLS_CERT_FILE: certFile, SLIPWAY_TLS_KEY_FILE: keyFile } = files;
   if (!certFile || !keyFile) return null;
-  const cert = read('SLIPWAY_TLS_CERT_FILE', certFile);
-  const key = read('SLIPWAY_TLS_KEY_FILE', keyFile);
+  const cert = certificatesPem(read('SLIPWAY_TLS_CERT_FILE', certFile));
+  const key = privateKeyPem(read('SLIPWAY_TLS_KEY_FILE', keyFile));
   const leaf = parse(
     'SLIPWAY_TLS_CERT_FILE',
     certFile,
@@ -34,6 +36,12 @@ export function readCertificate(files: Files, now = new Date()): Certificate | n
       `SLIPWAY_TLS_KEY_FILE: ${keyFile} doesn't match the certificate ${certFile} (${leaf.subject.replaceAll('\n', ', ')})`,
     ]);
   }
+  parse(
+    'SLIPWAY_TLS_CERT_FILE',
+    certFile,
+    'a complete chain with an ECDSA key or an RSA key of at least 2048 bits',
+    () => createSecureContext({ cert, key }),
+  );
   if (new Date(leaf.validTo) < now) {
     log('warn', 'server', 'the certificate has expired: browsers will warn. Renew it and restart Slipway', {
       file: certFile,

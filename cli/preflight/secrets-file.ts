@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { LoginSecret } from '@/lib/hosts/target';
 import { type Path, type Place, readYaml, textLimits } from '@/lib/plan/document/read-yaml';
 import { decodeText } from '@/lib/text/decode-text';
+import { certificatesPem, privateKeyPem } from '@/lib/text/pem';
 import { type CommandContext, reasonOf, UnreadableError } from '../command';
 
 /** How to sign in somewhere; without `secret` only sudo's password is given, and the way in comes from the command line. */
@@ -86,7 +87,7 @@ export async function readSecrets(context: CommandContext, file: string): Promis
 function secretOf(entry: Entry, fileOf: (field: keyof Entry, value: string) => string): Secret | null {
   const { user, password, privateKeyFile, passphrase, sudoPassword, ca, certificate, key } = entry;
   const pem = (field: 'ca' | 'certificate' | 'key', value: string) =>
-    value.includes('-----BEGIN') ? value : fileOf(field, value);
+    (field === 'key' ? privateKeyPem : certificatesPem)(value.includes('-----BEGIN') ? value : fileOf(field, value));
   const sudo = sudoPassword === undefined ? {} : { sudoPassword };
   const given = (...names: (keyof Entry)[]) => Object.keys(entry).every((name) => names.includes(name as keyof Entry));
   if (privateKeyFile !== undefined && given('privateKeyFile', 'passphrase', 'sudoPassword')) {

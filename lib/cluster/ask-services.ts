@@ -7,6 +7,7 @@ import { handshake } from '@/lib/preflight/probes/services/handshake';
 import { httpOver } from '@/lib/preflight/probes/services/http-over';
 import { NoConnection, reach } from '@/lib/preflight/probes/services/reach';
 import { trustedByHost } from '@/lib/preflight/probes/services/trusted-by-host';
+import { certificatesPem } from '@/lib/text/pem';
 import { quote } from '@/lib/text/quote';
 import type { ServiceReading } from './readings';
 
@@ -95,7 +96,7 @@ export async function askRegistry(
   }
   try {
     if (secure) {
-      const ca = registry.ca || (await trustedByHost(connection, signal));
+      const ca = certificatesPem(registry.ca) || (await trustedByHost(connection, signal));
       const { socket, chainProblem, otherNames } = await handshake(stream, { host: name, ca, signal });
       stream = socket;
       if (chainProblem || otherNames) {

@@ -5,6 +5,7 @@ import path from 'node:path';
 import type { Duplex, Readable, Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HopTarget } from '@/lib/hosts/target';
+import { certificatesPem } from '@/lib/text/pem';
 import { BackupFailure, resticFailure } from './failure';
 import { resticFolder } from './program';
 import { openSftp, sftpCommand } from './sftp';
@@ -116,11 +117,10 @@ async function optionsOf({ target, patient }: Access): Promise<string[]> {
   if (target.kind !== 's3') return options;
   options.push('-o', `s3.region=${target.region}`, '-o', `s3.bucket-lookup=${target.pathStyle ? 'path' : 'dns'}`);
   if (target.ca === '') return options;
-  const file = path.join(resticFolder(), `${createHash('sha256').update(target.ca).digest('hex')}.pem`);
+  const ca = certificatesPem(target.ca).trim();
+  const file = path.join(resticFolder(), `${createHash('sha256').update(ca).digest('hex')}.pem`);
   await mkdir(resticFolder(), { recursive: true, mode: 0o700 });
-  await writeFile(file, `${target.ca}\n`, { flag: 'wx' }).catch(
-    ({ code }) => code === 'EEXIST' || Promise.reject(code),
-  );
+  await writeFile(file, `${ca}\n`, { flag: 'wx' }).catch(({ code }) => code === 'EEXIST' || Promise.reject(code));
   return [...options, '--cacert', file];
 }
 

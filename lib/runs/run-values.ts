@@ -4,6 +4,7 @@ import { kubeconfigEnd } from '@/lib/kubernetes/kubeconfig-end';
 import type { CredentialSecretSpec, GeneratedSecret, Runbook, SecretSpec } from '@/lib/runbook/runbook';
 import { credentialPartOf } from '@/lib/store/credential-part';
 import { snapshotPassword } from '@/lib/store/snapshots';
+import { certificatesPem, privateKeyPem } from '@/lib/text/pem';
 import { Redactor } from './redact';
 import { RunError } from './run-error';
 
@@ -99,16 +100,24 @@ async function planSecret(client: PoolClient, { seal, unseal }: Sealing, planId:
   return unseal(rows[0]?.sealed ?? '');
 }
 
+/** A resumed run of an earlier release holds certificates and keys as they were pasted. */
+function reencoded(value: string, part: string | null): string {
+  if (part === 'key') return privateKeyPem(value);
+  return part === 'certificate' || part === 'ca' ? certificatesPem(value) : value;
+}
+
 /** A run's values, and a redactor that knows those that are secret. */
 export async function loadValues(pool: Pool, unseal: Sealing['unseal'], runId: string) {
-  const { rows } = await pool.query<{ key: string; sealed: string; secret: boolean }>(
-    'SELECT key, sealed, secret FROM run_value WHERE run_id = $1',
+  const { rows } = await pool.query<{ key: string; sealed: string; secret: boolean; part: string | null }>(
+    `WITH specs AS MATERIALIZED (SELECT jsonb_array_elements(runbook->'secrets') AS spec FROM run WHERE id = $1)
+     SELECT key, sealed, secret, spec->>'part' AS part
+     FROM run_value LEFT JOIN specs ON key = 'secret:' || (spec->>'id') WHERE run_id = $1`,
     [runId],
   );
   const values: RunValues = { secrets: {}, outputs: {} };
   const redactor = new Redactor();
   for (const row of rows) {
-    const value = unseal(row.sealed);
+    const value = reencoded(unseal(row.sealed), row.part);
     const [kind, ...id] = row.key.split(':');
     (kind === 'secret' ? values.secrets : values.outputs)[id.join(':')] = value;
     if (row.secret) redactor.add(value);

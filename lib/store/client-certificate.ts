@@ -1,5 +1,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { createSecureContext } from 'node:tls';
 import { pemProblem } from '@/lib/plan/credentials/pem-certificates';
+import { certificatesPem, privateKeyPem } from '@/lib/text/pem';
 
 export const clientCertificateProblems = [
   'certificate-missing',
@@ -7,6 +9,7 @@ export const clientCertificateProblems = [
   'certificate-unreadable', // number
   'not-for-clients', // subject
   'not-for-servers', // subject
+  'not-for-tls', // subject
   'no-names', // subject
   'chain-order', // subject
   'expired', // subject, found: day
@@ -78,7 +81,15 @@ export function readClientCertificate(
   }
   const key = keyOf(privateKey);
   if ('problem' in key) return key;
-  if (!leaf.checkPrivateKey(key.key)) return refused('privateKey', 'key-mismatch', { subject });
+  if (!leaf.checkPrivateKey(key.key))
+    return rest.some((one) => one.checkPrivateKey(key.key) && !one.ca)
+      ? refused('certificate', 'chain-order', { subject })
+      : refused('privateKey', 'key-mismatch', { subject });
+  try {
+    createSecureContext({ cert: certificatesPem(certificate), key: privateKeyPem(privateKey) });
+  } catch {
+    return refused('certificate', 'not-for-tls', { subject });
+  }
   if (ca.trim() !== '') {
     const chain = chainProblem(leaf, rest, ca, now);
     if (chain) return chain;
@@ -99,7 +110,7 @@ export function readServerCertificate(
 ): (Exclude<ClientCertificateReading, Refused> & { names: string[] }) | Refused {
   const reading = readClientCertificate({ ...input, ca: '' }, now, 'servers');
   if ('problem' in reading) return reading;
-  const chain = [...input.certificate.matchAll(block)].map(([pem]) => new X509Certificate(pem));
+  const chain = [...input.certificate.matchAll(block)].map(([pem]) => new X509Certificate(certificatesPem(pem)));
   const unsigned = chain.find((one, index) => !signed(one, chain[index + 1] ?? one) && index < chain.length - 1);
   if (unsigned) return refused('certificate', 'chain-order', { subject: nameText(unsigned.subject) });
   const names = [...(chain[0]?.subjectAltName ?? '').matchAll(/(?:^|, )DNS:([\w.*-]+)/g)].map(([, name = '']) => name);
@@ -117,7 +128,7 @@ export function certificatesOf(
   const certificates: X509Certificate[] = [];
   for (const [index, [pem]] of [...text.matchAll(block)].entries()) {
     try {
-      certificates.push(new X509Certificate(pem));
+      certificates.push(new X509Certificate(certificatesPem(pem)));
     } catch {
       return refused(field, `${field}-unreadable`, { number: index + 1 });
     }
@@ -136,7 +147,7 @@ function keyOf(text: string): { key: KeyObject } | Refused {
   const own = /-----BEGIN ((?:RSA |EC )?PRIVATE KEY)-----[\s\S]+?-----END \1-----/.exec(pem)?.[0];
   if (!own) return refused('privateKey', 'key-pem');
   try {
-    return { key: createPrivateKey(own) };
+    return { key: createPrivateKey(privateKeyPem(own)) };
   } catch {
     // What OpenSSL says is left out: it is about the key.
     return refused('privateKey', 'key-unreadable');

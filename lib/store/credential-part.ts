@@ -1,5 +1,6 @@
 import type { CredentialPart } from '@/lib/runbook/runbook';
 import { credentialSecretSchema } from './credential-secret';
+import { reencodedSecret } from './reencoded-secret';
 
 /**
  * One part of an unsealed credential. Null when it is of a kind that has no such part; '' for a client certificate without a CA.
@@ -8,7 +9,7 @@ import { credentialSecretSchema } from './credential-secret';
 export function credentialPartOf(unsealed: unknown, part: CredentialPart): string | null {
   const read = credentialSecretSchema.safeParse(unsealed);
   if (!read.success) return null;
-  const secret = read.data;
+  const secret = reencodedSecret(read.data);
   switch (secret.kind) {
     case 'password':
       return part === 'password' ? secret.password : null;

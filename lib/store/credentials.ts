@@ -13,6 +13,7 @@ import { db } from './db';
 import { Prisma } from './generated/client';
 import { type KubeconfigProblem, type KubeconfigReading, readKubeconfig } from './kubeconfig';
 import { type PrivateKeyProblem, readPrivateKey } from './private-key';
+import { reencodedSecret } from './reencoded-secret';
 import { seal, unseal } from './seal';
 
 export const credentialInputSchema = z.object({
@@ -228,6 +229,6 @@ export async function listCredentials(): Promise<CredentialView[]> {
 export async function credentialSecret(id: string): Promise<CredentialSecret | null> {
   const row = await db().credential.findUnique({ where: { id } });
   if (!row) return null;
-  const secret = credentialSecretSchema.parse(JSON.parse(unseal(row.sealed)));
+  const secret = reencodedSecret(credentialSecretSchema.parse(JSON.parse(unseal(row.sealed))));
   return { secret, ...(row.sudoSealed === null ? {} : { sudoPassword: unseal(row.sudoSealed) }) };
 }

@@ -1,4 +1,5 @@
 import { pool } from '@/lib/store/pool';
+import { reencodedSecret } from '@/lib/store/reencoded-secret';
 import { unseal } from '@/lib/store/seal';
 
 /**
@@ -17,8 +18,11 @@ export async function knownSecrets(planId: string): Promise<string[]> {
     ),
   ]);
   const parts = credentials.rows.flatMap(({ sealed }) => {
-    const { kind: _kind, certificate: _public, ca: _ca, ...secret } = JSON.parse(unseal(sealed));
-    return Object.values<string>(secret);
+    const stored = JSON.parse(unseal(sealed));
+    // Hosts get the re-encoded form; earlier releases sent the stored one.
+    return [stored, reencodedSecret(stored)].flatMap(({ kind: _kind, certificate: _public, ca: _ca, ...secret }) =>
+      Object.values<string>(secret),
+    );
   });
   return [...new Set([...parts, ...others.rows.map(({ sealed }) => unseal(sealed))])];
 }

@@ -2,6 +2,7 @@ import { createSecureContext, getCACertificates, type SecureContext } from 'node
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
 import { loginAt } from '@/lib/plan/sources/candidates';
 import type { OpenSources } from '@/lib/plan/sources/sources';
+import { certificatesPem } from '@/lib/text/pem';
 
 /** Of a connection, never of a whole download: that takes as long as it takes, unless another source may be quicker. */
 export type Timing = {
@@ -50,7 +51,7 @@ export function dispatcherFor(sources: OpenSources, { connect }: Timing): Dispat
 /** Naming any certificates replaces Node's own, so they are named too, with those of the machine, where a company puts its own. */
 function trusting(ca: string): { secureContext?: SecureContext } {
   if (ca.trim() === '') return {};
-  const all = new Set([...getCACertificates('default'), ...getCACertificates('system'), ca]);
+  const all = new Set([...getCACertificates('default'), ...getCACertificates('system'), certificatesPem(ca)]);
   return { secureContext: createSecureContext({ ca: [...all] }) };
 }
 

@@ -1,4 +1,5 @@
 import { lineOf } from '@/lib/modules/of-plan';
+import { certificatesPem } from '@/lib/text/pem';
 import { artifactSource } from '../artifact-source';
 import type { Plan, Rainbond } from '../schema';
 
@@ -38,5 +39,15 @@ function sourceOf(rainbond: Rainbond, hasBundle: boolean): ChartSource {
   const url = typed || repository;
   const protocol = url.startsWith('oci://') ? 'oci' : 'http';
   const { user, credential, ca } = own;
-  return { kind: 'repository', protocol, url, makers: typed === '', name, version, user, credential, ca: ca.trim() };
+  return {
+    kind: 'repository',
+    protocol,
+    url,
+    makers: typed === '',
+    name,
+    version,
+    user,
+    credential,
+    ca: certificatesPem(ca).trim(),
+  };
 }

@@ -2,6 +2,7 @@ import { hostsToml } from '@/lib/plan/sources/containerd-hosts';
 import { imageServerOf } from '@/lib/plan/sources/login-hosts';
 import { sourceProblems } from '@/lib/plan/sources/source-problems';
 import { mirroredFiles, type Sources } from '@/lib/plan/sources/sources';
+import { certificatesPem } from '@/lib/text/pem';
 import { CompileError } from '../compile-error';
 import type { Context, Target } from '../context';
 import { builtInRegistry } from '../rainbond/registry';
@@ -76,7 +77,7 @@ function filesOf(plan: Plan, sources: Sources) {
     return file(`/etc/containerd/certs.d/${registry}/hosts.toml`, mode, `${mark}\n${text}`);
   });
   const trusted = hosts.some(({ content }) => content.includes(certificates));
-  return [...hosts, ...(trusted ? [file(certificates, '0644', `${sources.ca.trim()}\n`)] : [])];
+  return [...hosts, ...(trusted ? [file(certificates, '0644', `${certificatesPem(sources.ca).trim()}\n`)] : [])];
 }
 
 /**

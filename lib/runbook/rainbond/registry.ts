@@ -1,4 +1,5 @@
 import { containerdHosts } from '@/lib/plan/sources/containerd-hosts';
+import { certificatesPem } from '@/lib/text/pem';
 import type { Step, StepFile } from '../runbook';
 import { file, filesInPlace, step, stepId } from '../step';
 import { clusterStep } from './cluster-step';
@@ -26,7 +27,7 @@ export function trustFiles(
     // its certificate is signed by no authority, and made anew by every installation
     return rainbond.kind === 'none' ? null : of(builtInRegistry, `https://${builtInRegistry}`, { skipVerify: true });
   const { address, scheme } = registry;
-  const ca = registry.ca.trim();
+  const ca = certificatesPem(registry.ca).trim();
   if (scheme === 'https' && ca === '') return null;
   const trust = scheme === 'https' ? { ca: `${registries}/${address}/ca.crt` } : {};
   return of(address, `${scheme}://${address}`, trust, scheme === 'https' ? ca : '');

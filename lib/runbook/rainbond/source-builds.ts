@@ -1,5 +1,6 @@
 import { buildImages } from '@/lib/plan/images/preloaded-images';
 import type { Plan } from '@/lib/plan/schema';
+import { certificatesPem } from '@/lib/text/pem';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import { artifactFolder, type BundleFile } from '../artifacts';
@@ -22,7 +23,7 @@ const mirrors = { local: 'file://../../../../grdata/cnb', upstream: 'https://bui
 function registryOf({ registry }: Plan) {
   if (registry.kind !== 'external') return { address: builtInRegistry, scheme: 'https', prefix: '', ca: '' };
   const { address, scheme, namespace, ca } = registry;
-  return { address, scheme, prefix: namespace === '' ? '' : `${namespace}/`, ca: ca.trim() };
+  return { address, scheme, prefix: namespace === '' ? '' : `${namespace}/`, ca: certificatesPem(ca).trim() };
 }
 
 const named = (images: BundleImage[], name: string) =>

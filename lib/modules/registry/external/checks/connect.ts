@@ -8,6 +8,7 @@ import { checksOf } from '@/lib/preflight/probes/services/probe-check';
 import { reach } from '@/lib/preflight/probes/services/reach';
 import type { Opener, RegistryLogin } from '@/lib/preflight/probes/services/registry-client';
 import { trustedByHost } from '@/lib/preflight/probes/services/trusted-by-host';
+import { certificatesPem } from '@/lib/text/pem';
 import { quote } from '@/lib/text/quote';
 
 const pullsImages = withRole('control-plane', 'worker', 'gateway', 'build');
@@ -45,7 +46,7 @@ export const plain =
 
 /** What the host will check certificates against: the plan's CA, or its own when there is none. */
 export const trusted = (session: ProbeSession, host: PlanHost, registry: External): Promise<string> =>
-  registry.ca ? Promise.resolve(registry.ca) : trustedByHost(session.on(host), session.signal);
+  registry.ca ? Promise.resolve(certificatesPem(registry.ca)) : trustedByHost(session.on(host), session.signal);
 
 export const tls = (stream: Duplex, url: URL, ca: string, signal: AbortSignal) =>
   handshake(stream, { host: hostOf(url), ca, signal });
