@@ -118,6 +118,8 @@ func (g *gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, `{"message":"Your IP address is not allowed"}`, http.StatusForbidden)
 	case len(found.upstream.nodes) == 0:
 		http.Error(w, "no ready endpoints", http.StatusServiceUnavailable)
+	case g.config.balancerFails:
+		http.Error(w, "keepalive_requests is a string: write it in block style, without quotes", http.StatusInternalServerError)
 	default:
 		g.proxy(w, r, found)
 	}

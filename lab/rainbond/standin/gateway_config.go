@@ -28,6 +28,7 @@ type gatewayConfig struct {
 	reuse               bool // upstream connections
 	tcpPorts            []int
 	firstHandshakeFails bool
+	balancerFails       bool // APISIX starts with a string for keepalive_requests, but can't forward HTTP
 }
 
 // config517 is the lab's own choice: the real 5.17 gateway hasn't been measured.
@@ -48,7 +49,9 @@ func parseGatewayConfig(text string) (gatewayConfig, error) {
 		c.tcpPorts = append(c.tcpPorts, num(listener, 0, "addr"))
 	}
 	c.firstHandshakeFails = slices.Index(texts(file, "apisix", "data_encryption", "keyring"), controllerKey) != 0
-	c.reuse = num(file, 1000, "nginx_config", "http", "upstream", "keepalive_requests") != 1
+	requests := dig(file, "nginx_config", "http", "upstream", "keepalive_requests")
+	c.reuse = requests != 1.0
+	_, c.balancerFails = requests.(string)
 	if err := readTimeouts(str(file, "nginx_config", "http_configuration_snippet"), map[string]*time.Duration{
 		"proxy_connect_timeout": &c.http.connect, "proxy_send_timeout": &c.http.send, "proxy_read_timeout": &c.http.read}); err != nil {
 		return c, err
@@ -130,10 +133,32 @@ func parseYAML(text string) (object, error) {
 
 func yamlValue(text string) (value any, valid bool) {
 	if text == "" || text[0] == '#' || json.Unmarshal([]byte(text), &value) == nil {
+		stringifyNumbers(value)
 		return value, true
 	}
 	if before, _, hasComment := strings.Cut(text, " #"); hasComment {
 		return yamlValue(strings.TrimSpace(before))
 	}
 	return text, !strings.ContainsAny(text[:1], `{["'|>`)
+}
+
+// stringifyNumbers reproduces a bug in APISIX's parser, tinyyaml 0.4.4: numbers inside braces or brackets become strings.
+func stringifyNumbers(collection any) {
+	convert := func(item any) any {
+		if number, ok := item.(float64); ok {
+			return fmt.Sprint(number)
+		}
+		stringifyNumbers(item)
+		return item
+	}
+	switch c := collection.(type) {
+	case object:
+		for key := range c {
+			c[key] = convert(c[key])
+		}
+	case []any:
+		for i := range c {
+			c[i] = convert(c[i])
+		}
+	}
 }

@@ -22,8 +22,23 @@ func TestConfigSetsTimeoutsAndDisablesReuse(t *testing.T) {
 	c, err := parseGatewayConfig(`nginx_config: # comment
   http_configuration_snippet: "grpc_connect_timeout 9s; proxy_connect_timeout 2;"
   stream_configuration_snippet: proxy_connect_timeout 500ms;
-  http: {"upstream":{"keepalive_requests":1}}`)
+  http:
+    upstream:
+      keepalive_requests: 1`)
 	wantEqual(t, "config", []any{c.http.connect, c.tcp.connect, c.reuse, err}, []any{2 * time.Second, 500 * time.Millisecond, false, nil})
+}
+
+func TestKeepaliveRequestsInJSONStyleOrQuotesBreaksForwarding(t *testing.T) {
+	for _, text := range []string{
+		`nginx_config: {"http":{"upstream":{"keepalive_requests":1}}}`,
+		"nginx_config:\n  http:\n    upstream: {\"keepalive_requests\": 1000}",
+		"nginx_config:\n  http:\n    upstream:\n      keepalive_requests: \"1\"",
+	} {
+		f := newGatewayFixture(t, text)
+		f.putRules(everyPath)
+		f.sync()
+		wantEqual(t, text, throughGateway(f, "GET", "/", "").Code, 500)
+	}
 }
 
 func TestInvalidConfigIsRejected(t *testing.T) {
@@ -41,11 +56,11 @@ func TestYAMLReadsAnyMixOfBlocksAndJSON(t *testing.T) {
 	generate = func(indent string) (object, string) {
 		mapping, text := object{}, ""
 		for _, key := range []string{"a", "b", "c"}[random.Intn(3):] {
-			value, block := []any{1.0, true, "x: y # z", ""}[random.Intn(4)], ""
+			value, block := []any{"1", true, "x: y # z", ""}[random.Intn(4)], ""
 			if choice := random.Intn(3); choice == 0 && len(indent) < 8 {
 				value, block = generate(indent + "  ")
 			} else if choice == 1 {
-				value, block = []any{"x", object{"n": 1.0}}, indent+"  - x # comment\n\n"+indent+"  - n: 1\n"
+				value, block = []any{"x", object{"n": "y"}}, indent+"  - x # comment\n\n"+indent+"  - n: y\n"
 			}
 			mapping[key] = value
 			if flow, _ := json.Marshal(value); block == "" || random.Intn(2) == 0 {
