@@ -4,6 +4,7 @@ import { applicationOutage } from '../lib/plan/availability/application-outage';
 import { receiveAlerts } from './smoke/alerts';
 import { expectDatabaseProcess, expectPlanToleration } from './smoke/applications';
 import { expectClosed } from './smoke/closed';
+import { expectConsoleHttps } from './smoke/console-https';
 import { expectEncryptionAndAudit, expectMetrics, expectSpreadAndBudgets } from './smoke/failover';
 import { expectGatewayFailover } from './smoke/gateway';
 import { expectVolumePreparation } from './smoke/new-volumes';
@@ -222,6 +223,8 @@ test('Rainbond’s claims are on it too', () => expectRainbondClaims());
 test('platform images are pinned on every host', () => expectPinnedImages(nodes));
 
 test('strangers and pods reach the public ports and no private one', () => expectClosed(facts, applicationVip(facts)));
+
+installTest('the console’s HTTPS route admits an admin network and no pod', () => expectConsoleHttps(page, facts));
 
 test('Secrets are encrypted in etcd, and audited without their values', () => expectEncryptionAndAudit(nodes));
 

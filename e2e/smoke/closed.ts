@@ -8,9 +8,9 @@ const bash = async (script: string) => (await promisify(execFile)('bash', ['-ec'
 /** Prints those of the targets that accept a connection. Works with bash and with busybox. */
 const tryAll = (attempt: string, targets: string[]) =>
   `for t in ${targets.join(' ')}; do { ${attempt} && echo $t; } 2> /dev/null & done; wait`;
-const byBash = 'timeout 4 bash -c "exec 3<> /dev/tcp/$(echo $t | tr : /)"';
+const byBash = `timeout 4 bash -c "exec 3<> /dev/tcp/\${t%:*}/\${t##*:}"`;
 // nc ends with 1 when it can't connect
-const byNc = '{ timeout 6 nc -w 4 $(echo $t | tr : " ") < /dev/null > /dev/null; [ $? != 1 ]; }';
+const byNc = `{ timeout 6 nc -w 4 \${t%:*} \${t##*:} < /dev/null > /dev/null; [ $? != 1 ]; }`;
 
 const sorted = (text: string) => text.split('\n').filter(Boolean).sort();
 const at = (addresses: string[], ports: number[]) =>
@@ -54,6 +54,26 @@ async function fromPod(node: string, targets: string[]): Promise<string[]> {
   }
 }
 
+/** The network namespaces of a node's pods. */
+export const podNamespaces = async (node: string) => sorted(await lab.ssh(node, 'ls /run/netns | grep ^cni-'));
+
+/**
+ * Private services of a node and its pods that answer at their link-local addresses, as a pod would name them. The lab turns those
+ * addresses off for this machine only: a new network namespace starts with the kernel's IPv6 defaults.
+ */
+async function linkLocalServices(node: string): Promise<string[]> {
+  const answering = (device: string, ports: number[]) =>
+    `own=$(ip -6 -o address show dev ${device} scope link | grep -o "fe80[^/]*" | head -n 1); ${tryAll(byBash, at([`$own%${device}`], ports))}`;
+  const inPods = (await podNamespaces(node)).map(
+    (name) => `ip netns exec ${name} bash -c '${answering('eth0', [6060, 7070, 8888, 9000])}'`,
+  );
+  const ofPods = sorted(await lab.ssh(node, `${inPods.join('; ')}; true`));
+  const ofHost = sorted(await lab.ssh(node, answering('cni0', [6060, 7070, 10250])));
+  expect(ofPods, 'pods that answer over IPv6').not.toEqual([]);
+  expect(ofHost, 'host ports that answer over IPv6').not.toEqual([]);
+  return [...ofPods, ...ofHost.map((each) => each.replace('%cni0', '%eth0'))];
+}
+
 /**
  * Of the first template's cluster with all hosts up: strangers and applications' pods reach the public ports and no private one.
  * Every private target is first shown to answer a client that may use it.
@@ -84,5 +104,6 @@ export async function expectClosed(facts: LabFacts, entry: string): Promise<void
     [...open, ...forAdmins, ...api].sort(),
   );
   expect(await fromOutside(facts, all), 'from outside').toEqual(open);
-  expect(await fromPod('node2', [...all, ...services]), 'from a pod').toEqual([...open, ...api].sort());
+  const linkLocal = await linkLocalServices('node2');
+  expect(await fromPod('node2', [...all, ...services, ...linkLocal]), 'from a pod').toEqual([...open, ...api].sort());
 }

@@ -1,0 +1,45 @@
+import { get } from 'node:https';
+import { expect, type Page } from '@playwright/test';
+import { testCertificate } from '../../lib/store/testing/certificates';
+import { changePlan } from '../testing/change-plan';
+import { install, planAddress } from '../testing/journey';
+import { type LabFacts, lab, labName } from '../testing/lab';
+import { applicationVip, rainbondRuns } from '../testing/rainbond';
+import { podNamespaces } from './closed';
+
+const domain = 'rainbond.corp.example';
+const path = '/console/config/info';
+
+/** Enables HTTPS with another install. This machine shares the hosts' subnet, and only it may open the console. */
+export async function expectConsoleHttps(page: Page, facts: LabFacts): Promise<void> {
+  const { origin } = new URL(page.url());
+  const { pem, privateKey } = testCertificate({ commonName: domain, names: [domain] });
+  const created = await page.request.post(`${origin}/api/v1/credentials`, {
+    headers: { origin },
+    data: { name: 'console', secret: { kind: 'server-certificate', certificate: pem, privateKey } },
+  });
+  await expect(created).toBeOK();
+  const consoleTls = { domain, credential: (await created.json()).id };
+  await changePlan(page, ({ rainbond }) => Object.assign(rainbond, { consoleTls }));
+  await page.goto(`${planAddress(page)}/review`);
+  await install(page);
+  await rainbondRuns(page);
+
+  const addresses = [applicationVip(facts), ...facts.hosts.map(({ address }) => address)];
+  for (const host of addresses) {
+    const status = await new Promise((resolve, reject) => {
+      const options = { host, path, servername: domain, headers: { host: domain }, ca: pem, agent: false };
+      get(options, (response) => resolve(response.resume().statusCode)).on('error', reject);
+    });
+    expect(status, `from an admin network at ${host}`).toBe(200);
+  }
+  for (const node of facts.hosts.map(labName)) {
+    const [pod] = await podNamespaces(node);
+    const requests = addresses.map(
+      (address) =>
+        `ip netns exec ${pod} curl -sk --noproxy '*' -m 20 -o /dev/null -w '%{http_code} ' --resolve ${domain}:443:${address} https://${domain}${path}`,
+    );
+    const statuses = (await lab.ssh(node, requests.join('; '))).trim().split(' ');
+    expect(statuses, `from a pod on ${node}`).toEqual(addresses.map(() => '403'));
+  }
+}
