@@ -50,7 +50,15 @@ export default async function Plans() {
         const cluster = await installedOf(id).catch(() => null);
         const installed = cluster && (await baselineOf(cluster).catch(() => null));
         // Without the bundle: reading it can take long, and the plan's own page says what is wrong with it.
-        const findings = findingsOf({ plan: document, facts, bundle: null, credentials, now, installed });
+        const findings = findingsOf({
+          plan: document,
+          facts,
+          bundle: null,
+          credentials,
+          now,
+          installed,
+          installedFixes: cluster?.fixes,
+        });
         const endsAt = cluster && (await runCertificateEnd(cluster.runId).catch(() => null));
         const count = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
         return {

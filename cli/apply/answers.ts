@@ -12,6 +12,8 @@ export type Review = {
   artifacts: 'none' | 'search-first' | 'found';
   findings: { id: string; severity: string; risk: boolean; hosts: string[]; title: string; detail: string }[];
   refused: string | null;
+  /** Absent from earlier servers. */
+  fixes?: { detail: string }[];
   changes: { class: string; title: string; detail: string }[];
 };
 

@@ -11,7 +11,7 @@ import { followRun } from './follow-run';
 import { changeLines, planDiff, reviewFindingLines } from './review-lines';
 import { type Credential, wantedPlan } from './wanted-plan';
 
-type Preview = Pick<Review, 'findings' | 'changes' | 'refused'>;
+type Preview = Pick<Review, 'findings' | 'changes' | 'fixes' | 'refused'>;
 
 /** Compare, save, check, install, follow. @throws ApplyError */
 export async function applyPlan(

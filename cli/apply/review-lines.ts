@@ -11,10 +11,14 @@ export const planDiff = (before: Plan, after: Plan): string[] =>
 const indented = (text: string, blanks: number) => text.split('\n').map((line) => `${' '.repeat(blanks)}${line}`);
 
 /** What the install would change in the cluster, or why it is refused. */
-export function changeLines(translate: Translate, { changes, refused }: Pick<Review, 'changes' | 'refused'>): string[] {
+export function changeLines(
+  translate: Translate,
+  { changes, fixes = [], refused }: Pick<Review, 'changes' | 'fixes' | 'refused'>,
+): string[] {
   return [
-    ...(changes.length > 0 ? [translate('cli.apply.clusterChanges')] : []),
+    ...(changes.length + fixes.length > 0 ? [translate('cli.apply.clusterChanges')] : []),
     ...changes.flatMap(({ title, detail }) => [`  ${title}`, ...indented(detail, 4)]),
+    ...fixes.flatMap(({ detail }) => indented(detail, 2)),
     ...(refused ? [refused] : []),
   ];
 }

@@ -54,6 +54,7 @@ export type PlanEditorProps = {
   plan: Plan;
   /** The plan as it is installed; null without a cluster. */
   installed: Plan | null;
+  installedFixes?: string[] | null | undefined;
   revision: number;
   /** Milliseconds since the epoch. */
   savedAt: number;
@@ -76,7 +77,7 @@ export type PlanEditorProps = {
 
 /** Form and diagram on one document, saved as it is edited. */
 export function PlanEditor(props: PlanEditorProps) {
-  const { planId, readOnly, actions, installed } = props;
+  const { planId, readOnly, actions, installed, installedFixes } = props;
   const errorText = useErrorText();
   const t = useTranslations('editor');
   const diagram = useTranslations('topology');
@@ -115,10 +116,22 @@ export function PlanEditor(props: PlanEditorProps) {
         credentials: known,
         now,
         installed,
+        installedFixes,
       });
       // A preflight says nothing about another plan than the one that it looked at.
       return JSON.stringify(checkedPart(settled)) === checked ? joinFindings(settled, own, props.preflight) : own;
-    }, [settled, settledFacts, bundle.reading, checked, props.preflight, readOnly, credentials, now, installed]),
+    }, [
+      settled,
+      settledFacts,
+      bundle.reading,
+      checked,
+      props.preflight,
+      readOnly,
+      credentials,
+      now,
+      installed,
+      installedFixes,
+    ]),
   );
   const locked = useSame(useMemo(() => (installed ? lockedFields(installed, settled) : {}), [installed, settled]));
   const openOnes = useMemo(() => openFindings(settled, findings), [settled, findings]);

@@ -15,7 +15,7 @@ type AlikeDetailsProps = {
 export function AlikeDetails({ details, named, host }: AlikeDetailsProps) {
   const separator = useNameList()(['', '']);
   return details.map(({ hosts, detail }) => (
-    <div key={detail}>
+    <div key={detail} style={{ whiteSpace: 'pre-line' }}>
       {named && hosts.length > 0 && (
         <>
           {hosts.map((name, index) => (

@@ -6,6 +6,7 @@ import { cluster as clusterAnswer } from '../../app/api/v1/answers';
 import { fakeNode, fakePod, paths } from '../../lib/cluster/testing';
 import { TestS3 } from '../../lib/operations/snapshots/copies/testing/s3';
 import { planToYaml } from '../../lib/plan/document/plan-yaml';
+import { installFixes } from '../../lib/plan/releases/install-fixes';
 import { fakeRunbook } from '../../lib/runs/testing/fake-runbook';
 import { folderOf, newSnapshot } from '../../lib/store/snapshots';
 import { unpack } from '../../lib/support/testing/unpack';
@@ -83,6 +84,7 @@ async function install(): Promise<void> {
     JSON.stringify(document),
   ]);
   const runbook = fakeRunbook([{ id: 'kubeadm-init/node-1' }], {
+    fixes: [...installFixes],
     watch: { kubeconfigOutput: 'admin-kubeconfig', namespaces: [], rainbond: false },
   });
   const runId = randomUUID();
@@ -134,6 +136,24 @@ test('each capability is as it was just asked, with what the plan survives below
   await expect(page.getByRole('link', { name: 'http://224.0.0.101:7070' })).toBeVisible();
   await openTab(page, 'Hosts');
   await expect(page.locator('[data-node="node-1"]')).toContainText('36%', { timeout: 40_000 });
+});
+
+test('a cluster from an earlier release lists its missing fixes, and leads to their review', async () => {
+  await install();
+  const record = (fixes: readonly string[]) =>
+    database.query('UPDATE run SET runbook = runbook || $2::jsonb WHERE plan_id = $1', [planId, { fixes }]);
+  const notice = page.getByRole('status').filter({ hasText: '1 fix is available for this cluster' });
+  await record(installFixes.filter((fix) => fix !== 'open-files'));
+  await open();
+  await expect(notice).toContainText('Containers can open more than 1,024 files');
+  await axe();
+  await notice.getByRole('link', { name: 'Review the install' }).click();
+  await page.waitForURL(/\/review$/);
+  await expect(page.getByText('1 fix is available for this cluster')).toBeVisible();
+  await record(installFixes);
+  await open();
+  await expect(capability('kubernetes-api')).toBeVisible();
+  await expect(notice).toHaveCount(0);
 });
 
 test('a script reads the same cluster', async () => {

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import type { Client } from 'pg';
+import { installFixes } from '../../lib/plan/releases/install-fixes';
 import { fakeRunbook } from '../../lib/runs/testing/fake-runbook';
 import { readMasterKey } from '../../lib/store/master-key';
 import { seal } from '../../lib/store/seal';
@@ -35,6 +36,7 @@ export async function storeFakePlan({ database, dataDir }: Target, fake: FakeClu
   ]);
 
   const runbook = fakeRunbook([{ id: 'kubeadm-init/node-1' }], {
+    fixes: [...installFixes],
     watch: { kubeconfigOutput: 'admin-kubeconfig', namespaces: [], rainbond: false },
   });
   const install = () =>

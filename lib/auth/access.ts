@@ -117,6 +117,7 @@ export const actions: Access = {
   'app/plans/[planId]/preflight/actions.ts#withdrawFinding': 'plan:write',
   'app/plans/[planId]/review/accept-actions.ts#acceptFindings': 'plan:write',
   'app/plans/[planId]/review/accept-actions.ts#withdrawFindings': 'plan:write',
+  'app/plans/[planId]/review/update-actions.ts#prepareUpdate': 'plan:write',
   'app/plans/[planId]/review/artifact-actions.ts#searchArtifacts': 'plan:write',
   'app/plans/[planId]/runs/[number]/actions.ts#cancelRun': 'run:start',
   'app/plans/[planId]/runs/[number]/actions.ts#retryFailed': 'run:start',

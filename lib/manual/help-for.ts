@@ -7,7 +7,7 @@ export const pagesById: [id: RegExp, page: string][] = [
   [/^(plan\.builds|internet)\./, 'install/builds'],
   [/^plan\.admin\./, 'install/admin-networks'],
   [/^(plan\.)?bundle\.|^plan\.rainbond\.(preload|runtimes)/, 'install/offline'],
-  [/^plan\.(change\.|address\.owned)/, 'operate/change-a-cluster'],
+  [/^plan\.(change\.|update|address\.owned)/, 'operate/change-a-cluster'],
   [/^(os|packages|pkg|cgroup)\.|^plan\.(os\.|host\.cgroup)|^(files\.locked|mount\.options)/, 'install/systems'],
   [/^(disk|plan)\.data\b/, 'install/data-disk'],
   [/^(service\.conflict\.firewall|firewall\.|selinux\.|port\.(?!local))/, 'install/firewalls'],

@@ -18,6 +18,8 @@ export type RuleContext = {
   installed?: Plan | null | undefined;
   /** The same for the other plans of this Slipway. */
   others?: readonly Plan[];
+  /** The `installFixes` that the cluster has; absent or null until an install has succeeded. */
+  installedFixes?: readonly string[] | null | undefined;
   /** From `installed` to `plan`. `findingsOf` computes it once for all rules. */
   changes?: readonly Change[];
 };

@@ -45,6 +45,9 @@ export const review = z.object({
   }),
   findings: z.array(finding),
   refused: z.string().nullable().meta({ description: 'Why the cluster needs an upgrade instead of an install' }),
+  fixes: z
+    .array(z.object({ id: z.string(), detail: z.string() }))
+    .meta({ description: 'What the install corrects on a cluster from an earlier Slipway release, and what restarts' }),
   changes: z
     .array(
       z.object({

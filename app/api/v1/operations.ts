@@ -6,6 +6,7 @@ import { scheduleOperation, startOperation } from '@/app/plans/[planId]/operatio
 import * as preflight from '@/app/plans/[planId]/preflight/actions';
 import * as accepting from '@/app/plans/[planId]/review/accept-actions';
 import { searchArtifacts } from '@/app/plans/[planId]/review/artifact-actions';
+import { prepareUpdate } from '@/app/plans/[planId]/review/update-actions';
 import * as runs from '@/app/plans/[planId]/runs/[number]/actions';
 import * as snapshots from '@/app/plans/[planId]/snapshots/actions';
 import * as copies from '@/app/plans/[planId]/snapshots/copy-actions';
@@ -231,7 +232,7 @@ export const operations: readonly Operation[] = [
     'previewPlan',
     'Compares an edited plan with the installed cluster, and lists its findings. Saves nothing.',
     readings.previewPlan,
-    answers.review.pick({ findings: true, refused: true, changes: true }),
+    answers.review.pick({ findings: true, refused: true, changes: true, fixes: true }),
   ),
   operation(
     'POST /plans/{planId}/findings/accept',
@@ -245,6 +246,13 @@ export const operations: readonly Operation[] = [
     'withdrawFindings',
     'Withdraws what acceptFindings accepted.',
     accepting.withdrawFindings,
+    newRevision,
+  ),
+  operation(
+    'POST /plans/{planId}/update',
+    'prepareUpdate',
+    'Sets the plan fields that the review’s finding `plan.update` names. The next install applies the fixes.',
+    prepareUpdate,
     newRevision,
   ),
   operation(

@@ -9,7 +9,7 @@ import { lastRestore } from '@/lib/backups/restore';
 import { backupFolders, backupState, readSchedule } from '@/lib/backups/worker';
 import { clusterNow } from '@/lib/cluster/cluster-now';
 import { backupOverview } from '@/lib/operations/back-up-platform/overview';
-import { consequenceOf } from '@/lib/operations/install/change-section';
+import { consequenceOf, effectOfFix } from '@/lib/operations/install/change-section';
 import { loadReview, type Review } from '@/lib/operations/install/load-review';
 import { schedulesOf } from '@/lib/operations/schedules/schedules';
 import { copiesOf } from '@/lib/operations/snapshots/copies/schedule';
@@ -65,12 +65,12 @@ export const previewPlan = reading(
   ofPlan.extend({ plan: planSchema }),
   async ({ planId, plan }, user) => {
     await checkPlan(user, plan, (await getPlan(planId)).document);
-    const { findings, refused, changes } = await reviewAnswer(await loadReview(planId, plan));
-    return { findings, refused, changes };
+    const { findings, refused, changes, fixes } = await reviewAnswer(await loadReview(planId, plan));
+    return { findings, refused, changes, fixes };
   },
 );
 
-async function reviewAnswer({ stored, findings, report, artifacts, runbook, sha256, changes, beyond }: Review) {
+async function reviewAnswer({ stored, findings, report, artifacts, runbook, sha256, changes, fixes, beyond }: Review) {
   const render = await plainText('install');
   const free = blocking(findings).length === 0 && !beyond && report?.state !== 'running';
   return {
@@ -80,6 +80,7 @@ async function reviewAnswer({ stored, findings, report, artifacts, runbook, sha2
     artifacts: artifacts ? (artifacts.found ? ('found' as const) : ('search-first' as const)) : ('none' as const),
     findings: await withTexts(findings),
     refused: beyond && render({ text: `refused.${beyond.code}`, values: beyond.values }),
+    fixes: fixes.map((id) => ({ id, detail: render(effectOfFix(id)) })),
     changes: changes.map((change) => ({
       path: change.path,
       class: change.verdict.class,

@@ -36,11 +36,12 @@ export default async function PlanPage({ params }: Props) {
   const user = await requireUser('plan:read');
   const { planId } = await params;
   const stored = await planOr404(planId);
+  const cluster = await installedOf(planId);
   const [facts, report, credentials, installed] = await Promise.all([
     factsByPlace(stored.document),
     latestReport(planId),
     allowed(user, 'credential:read') ? listCredentials() : [],
-    installedOf(planId).then((cluster) => cluster && baselineOf(cluster)),
+    cluster && baselineOf(cluster),
   ]);
   const since = await loadSince(planId, stored.document, report);
   return (
@@ -50,6 +51,7 @@ export default async function PlanPage({ params }: Props) {
       planId={planId}
       plan={stored.document}
       installed={installed}
+      installedFixes={cluster?.fixes}
       revision={stored.revision}
       savedAt={stored.updatedAt.getTime()}
       facts={facts}

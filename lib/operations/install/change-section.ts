@@ -1,4 +1,5 @@
 import { type Change, describeChange } from '@/lib/plan/changes/changes';
+import type { InstallFix } from '@/lib/plan/releases/install-fixes';
 import type { Step } from '@/lib/runbook/runbook';
 import type { Said, Section } from '../prepared';
 
@@ -20,6 +21,12 @@ export function changeSection(changes: Change[]): Section {
     lines: lines.length > 0 ? lines : [{ text: 'review.changes.none' }],
   };
 }
+
+/** What restarts for a fix from a newer Slipway. */
+export const effectOfFix = (fix: InstallFix): Said => ({ text: `review.fixes.${fix}` });
+
+export const fixSections = (fixes: InstallFix[]): Section[] =>
+  fixes.length > 0 ? [{ title: { text: 'review.fixes.title' }, lines: fixes.map(effectOfFix) }] : [];
 
 /** Steps whose files differ from the last install's. That also shows what a newer Slipway brings to an unchanged plan. */
 export function rewrittenBy(installed: Pick<Step, 'id' | 'files'>[], steps: Step[]): Said[] {

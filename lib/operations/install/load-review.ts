@@ -8,7 +8,8 @@ import type { FactsByHost } from '@/lib/plan/facts';
 import type { Finding } from '@/lib/plan/finding';
 import { blocking, findingsOf } from '@/lib/plan/findings';
 import { emptyBundle } from '@/lib/plan/images/bundle-index';
-import { installFixes } from '@/lib/plan/releases/install-fixes';
+import { type InstallFix, installFixes } from '@/lib/plan/releases/install-fixes';
+import { fixesOfNextInstall } from '@/lib/plan/rules/update';
 import type { Plan } from '@/lib/plan/schema';
 import { loadSince } from '@/lib/preflight/changes-since-report';
 import { withPreflight } from '@/lib/preflight/findings';
@@ -42,6 +43,8 @@ export type Review = {
   before: Plan | null;
   /** Differences from the installed state. */
   changes: Change[];
+  /** What the install corrects on a cluster from an earlier Slipway. */
+  fixes: InstallFix[];
   /** What the plan wants of its cluster that no install can do; null when nothing. */
   beyond: BeyondInstall | null;
   /** Why the compiler refused; null when it didn't, or wasn't asked because a finding blocks. */
@@ -70,7 +73,8 @@ export async function loadReview(planId: string, unsaved?: Plan): Promise<Review
     beyondInstall(planId, before, plan),
     otherClusters(planId),
   ]);
-  const own = findingsOf({ plan, facts, bundle, credentials, now: Date.now(), installed, others });
+  const installedFixes = cluster?.fixes;
+  const own = findingsOf({ plan, facts, bundle, credentials, now: Date.now(), installed, installedFixes, others });
   const since = await loadSince(planId, stored.document, report, facts);
   const findings = withPreflight(stored.document, own, report, undefined, since);
   const none = {
@@ -80,6 +84,7 @@ export async function loadReview(planId: string, unsaved?: Plan): Promise<Review
     report,
     before,
     changes: installed ? changesOf(installed, plan) : [],
+    fixes: fixesOfNextInstall({ plan, installed, installedFixes }),
     beyond,
     artifacts: null,
     runbook: null,

@@ -3,13 +3,13 @@ import { acceptedRisks } from '@/lib/plan/accepting';
 import { blocking } from '@/lib/plan/findings';
 import { gatewayPause, gatewayRestarts } from '../gateway-pause';
 import type { Prepared } from '../prepared';
-import { changeSection, rewrittenBy } from './change-section';
+import { changeSection, fixSections, rewrittenBy } from './change-section';
 import { loadReview, type Review } from './load-review';
 
 export const prepareInstall = async (planId: string): Promise<Prepared> => installOf(await loadReview(planId));
 
 /** Refused while a finding of the plan or of its preflight blocks, and where the plan wants of its cluster what no install can do. */
-export function installOf({ stored, findings, runbook, refused, before, changes, beyond }: Review): Prepared {
+export function installOf({ stored, findings, runbook, refused, before, changes, fixes, beyond }: Review): Prepared {
   const { document: plan, revision } = stored;
   const blockers = blocking(findings);
   const fixed = blockers.filter(({ risk }) => !risk).length;
@@ -25,7 +25,11 @@ export function installOf({ stored, findings, runbook, refused, before, changes,
       ...gatewayRestarts(before),
       ...(runbook ? rewrittenBy(await installedSteps(stored.id), runbook.steps) : []),
     ];
-    return [changeSection(changes), ...(lines.length > 0 ? [{ title: { text: 'review.meanwhile' }, lines }] : [])];
+    return [
+      changeSection(changes),
+      ...fixSections(fixes),
+      ...(lines.length > 0 ? [{ title: { text: 'review.meanwhile' }, lines }] : []),
+    ];
   };
   const known = { plan, revision, form: {}, runbook, acceptedRisks: risks, sections };
   if (beyond) return { ...known, refused: { code: 'not-compiled' }, why: beyond };

@@ -23,6 +23,7 @@ import ssh from './ssh';
 import supply from './supply';
 import systems from './systems';
 import texts from './texts';
+import { planUpdate } from './update';
 import versions from './versions';
 import volumes from './volumes';
 
@@ -31,6 +32,7 @@ const { distribution, ...modules } = rules;
 /** Every rule, in the order in which findings of one section and severity are shown. */
 export const planRules: Rule[] = [
   ...changes,
+  planUpdate,
   addressOwned,
   ...hosts,
   ...addresses,

@@ -15,6 +15,7 @@ import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { startOperation } from '../operations/actions';
 import { acceptFindings, withdrawFindings } from './accept-actions';
+import { prepareUpdate } from './update-actions';
 
 vi.mock('next/headers', () => ({
   headers: async () => new Headers({ host: 'console.test', origin: 'http://console.test' }),
@@ -24,6 +25,8 @@ vi.mock('@/lib/auth/current-user', () => ({
 }));
 // A bundle is gigabytes; what is asked here is what the server does with a plan that blocks.
 vi.mock('@/lib/artifacts/read-bundle', () => ({ readBundle: async () => bundle }));
+// It would connect to the installed cluster.
+vi.mock('@/lib/operations/install/beyond-install', () => ({ beyondInstall: async () => null }));
 
 const manifests = { 'manifests/kube-flannel.yml': readFileSync('lab/kube-flannel.yml', 'utf8') };
 const bundle = { folder: '/srv/bundle', index: { ...sampleBundle(), manifests }, problems: [] };
@@ -207,4 +210,35 @@ test('accepting a check’s risk is enough where it replaces a rule of the plan'
   await acceptFindings({ planId, findings: [{ id: 'cpu.min', hosts: ['node-1'], path: '' }], reason: 'A trial.' });
   expect(await blockers()).toEqual([]);
   expect((await loadReview(planId)).sha256).toMatch(/^[0-9a-f]{64}$/);
+});
+
+test('a cluster from an earlier release is offered its fixes until an install has applied them', async () => {
+  const planId = await stored(
+    samplePlan(({ kubernetes }) => {
+      kubernetes.fastFailover = true;
+      delete kubernetes.applicationFailoverSeconds;
+    }),
+  );
+  const install = async () => {
+    const review = await loadReview(planId);
+    const started = { planId, revision: review.stored.revision, runbookSha256: review.sha256 };
+    await expect(startOperation({ ...started, operation: 'install' })).rejects.toThrow('NEXT_REDIRECT');
+    await database.pool.query(
+      `WITH ended AS (UPDATE run SET state = 'succeeded', finished_at = now() WHERE state <> 'succeeded' RETURNING id)
+       INSERT INTO run_value (run_id, key, sealed, secret) SELECT id, 'output:admin-kubeconfig', '', true FROM ended`,
+    );
+  };
+  const offered = async () => (await loadReview(planId)).findings.some(({ id }) => id === 'plan.update');
+  expect(await prepareUpdate({ planId })).toEqual({ ok: true, data: { revision: 1 } });
+  expect(await prepareUpdate({ planId: 'unknown' })).toMatchObject({ error: { code: 'no-such-plan' } });
+  await install();
+  expect(await offered()).toBe(false);
+
+  await database.pool.query(`UPDATE run SET runbook = runbook - 'fixes'`);
+  expect(await prepareUpdate({ planId })).toEqual({ ok: true, data: { revision: 2 } });
+  expect(await prepareUpdate({ planId })).toEqual({ ok: true, data: { revision: 2 } });
+  expect(await offered()).toBe(true);
+  expect((await loadReview(planId)).fixes).toEqual(expect.arrayContaining(['open-files', 'application-failover']));
+  await install();
+  expect(await offered()).toBe(false);
 });

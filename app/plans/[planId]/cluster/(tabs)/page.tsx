@@ -1,16 +1,21 @@
 import { NoCluster } from '@/components/cluster/no-cluster';
 import { OverviewTab } from '@/components/cluster/overview-tab';
+import { UpdateNotice } from '@/components/cluster/update-notice';
 import { requireUser } from '@/lib/auth/current-user';
+import { allowed } from '@/lib/auth/permissions';
+import { updateFinding } from '@/lib/cluster/update-finding';
 import { backUpEtcd } from '@/lib/operations/back-up-etcd/operation';
 import { backUpPlatform } from '@/lib/operations/back-up-platform/operation';
 import { backupOverview } from '@/lib/operations/back-up-platform/overview';
 import { schedulesOf } from '@/lib/operations/schedules/schedules';
 import { allSnapshotsOf } from '@/lib/operations/snapshots/snapshots-of';
+import { isAccepted } from '@/lib/plan/accepting';
 import { changesOf } from '@/lib/plan/changes/changes';
 import { latestReport } from '@/lib/preflight/store';
 import { lastGoodBackup } from '@/lib/recovery/last-good-backup';
 import { listRuns } from '@/lib/runs/runs';
 import { upkeepOf } from '@/lib/watch/upkeep';
+import { prepareUpdate } from '../../review/update-actions';
 import { BackupNotices } from './backup-notices';
 import { loadCluster, rightsOf, type TabProps, titleOf } from './load-cluster';
 import { pastEvents } from './past-events';
@@ -36,6 +41,7 @@ export default async function Page({ params }: TabProps) {
   ]);
   // These notices already say that there is no backup.
   const noticed = overview?.warning?.kind === 'no-target' || overview?.warning?.kind === 'old';
+  const update = updateFinding(installed, stored.document);
   return (
     <OverviewTab
       {...{ planId, installed, facts, survivals, rights, schedules, replacing, upkeep }}
@@ -43,7 +49,18 @@ export default async function Page({ params }: TabProps) {
       revision={changesOf(plan, stored.document).length === 0 ? installed.revision : stored.revision}
       backedUpAt={backup?.at ?? (snapshots.length > 0 && !noticed ? null : undefined)}
       past={pastEvents(runs, report)}
-      notices={<BackupNotices {...{ planId, snapshots, overview }} mayStart={rights.start} elsewhere />}
+      notices={
+        <>
+          {update && !isAccepted(stored.document, update) && (
+            <UpdateNotice
+              planId={planId}
+              finding={update}
+              prepare={allowed(user, 'plan:write') ? prepareUpdate : null}
+            />
+          )}
+          <BackupNotices {...{ planId, snapshots, overview }} mayStart={rights.start} elsewhere />
+        </>
+      }
     />
   );
 }

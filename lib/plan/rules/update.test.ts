@@ -1,0 +1,97 @@
+import { describe, expect, test } from 'vitest';
+import { type Texts, textsOf } from '@/lib/i18n/messages';
+import { changesOf } from '../changes/changes';
+import { findingsOf } from '../findings';
+import { applyFix } from '../fixes/apply-fix';
+import { installFixes } from '../releases/install-fixes';
+import { samplePlan } from '../samples';
+import { type Plan, rainbondSchema } from '../schema';
+import { strictTranslator } from '../testing/texts';
+import { fixesOfNextInstall } from './update';
+
+type Edit = (plan: Plan) => unknown;
+
+/** The first template as an earlier release stored it. */
+const earlier = (edit: Edit = () => {}) =>
+  samplePlan((plan) => {
+    plan.adminNetworks = ['host-subnets'];
+    plan.kubernetes.fastFailover = true;
+    delete plan.kubernetes.applicationFailoverSeconds;
+    plan.rainbond = rainbondSchema.parse({
+      kind: '6.x',
+      applicationVolumes: true,
+      consoleTls: { domain: 'console.example', credential: 'tls' },
+    });
+    edit(plan);
+  }, 'rainbond-three-hosts');
+
+const findingOf = (plan: Plan, installedFixes: readonly string[] | null = [], installed: Plan | null = plan) =>
+  findingsOf({ plan, facts: {}, bundle: null, installed, installedFixes }).find(({ id }) => id === 'plan.update');
+
+function fixed(plan: Plan, installedFixes: string[] = []): Plan {
+  const finding = findingOf(plan, installedFixes);
+  return (finding && applyFix(plan, finding)) ?? plan;
+}
+
+describe('plan.update', () => {
+  test.each<[string, Edit, string[]]>([
+    ['every feature', () => {}, []],
+    ['no admin networks', (plan) => delete plan.adminNetworks, ['ipv6_isolation']],
+    ['the built-in database', (plan) => Object.assign(plan, { database: { kind: 'built-in' } }), ['mysql_image']],
+    [
+      'Rainbond 5.17',
+      (plan) => Object.assign(plan, { rainbond: rainbondSchema.parse({ kind: '5.17' }) }),
+      ['console_https', 'new_volumes', 'gateway_failover', 'builds'],
+    ],
+    [
+      'no admission policies',
+      ({ kubernetes }) => Object.assign(kubernetes, { version: 'v1.33.4', fastFailover: false }),
+      ['new_volumes', 'application_failover'],
+    ],
+  ])('lists what applies to a plan with %s, in both languages', (_, edit, omitted) => {
+    const { severity, values = {} } = findingOf(earlier(edit)) ?? {};
+    expect(severity).toBe('warn');
+    expect(Object.keys(values).filter((key) => values[key] === 'no')).toEqual(omitted);
+    for (const language of ['en', 'zh'] as const) {
+      const t = strictTranslator(language, textsOf(language).findings as Texts);
+      expect(t('plan.update.detail', values).match(/•/g)).toHaveLength(installFixes.length - omitted.length);
+    }
+  });
+
+  test('is absent without a cluster, during the first install, and once the cluster has every fix', () => {
+    expect(findingOf(earlier(), [], null)).toBeUndefined();
+    expect(findingOf(earlier(), null)).toBeUndefined();
+    expect(findingOf(earlier(), [...installFixes, 'from-a-newer-release'])).toBeUndefined();
+  });
+
+  test('an install gains a fix that needs a field only once the plan has it', () => {
+    const cluster = { installed: earlier(), installedFixes: [] };
+    expect(fixesOfNextInstall({ ...cluster, plan: earlier() })).not.toContain('builds');
+    expect(fixesOfNextInstall({ ...cluster, plan: fixed(earlier()) })).toEqual(installFixes);
+  });
+
+  test.each(['en', 'zh'] as const)('the review describes the effect of every fix in %s', (language) => {
+    expect(Object.keys((textsOf(language).review as Texts).fixes as Texts)).toEqual(['title', ...installFixes]);
+  });
+});
+
+describe('enable-fixes', () => {
+  test('sets both fields in place, and the finding stays until the install', () => {
+    const plan = fixed(earlier());
+    expect(changesOf(earlier(), plan).map(({ path, verdict }) => [path, verdict.class])).toEqual([
+      ['kubernetes.applicationFailoverSeconds', 'in-place'],
+      [expect.stringContaining('rainbond.internetAccess'), 'in-place'],
+    ]);
+    expect(findingOf(plan, [], earlier())).toMatchObject({ values: { unset: 0 } });
+    expect(findingOf(plan, [], earlier())).not.toHaveProperty('fix');
+  });
+
+  test('keeps a value that the user chose', () => {
+    const plan = earlier(({ kubernetes }) => Object.assign(kubernetes, { applicationFailoverSeconds: 0 }));
+    expect(fixed(plan).kubernetes.applicationFailoverSeconds).toBe(0);
+  });
+
+  test('leaves a field unset that an earlier update already offered', () => {
+    expect(fixed(earlier(), ['builds']).rainbond).not.toHaveProperty('internetAccess');
+  });
+});

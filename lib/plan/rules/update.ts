@@ -1,0 +1,81 @@
+import { z } from 'zod';
+import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
+import { distributionOf, rainbondOf } from '@/lib/modules/of-plan';
+import { fix } from '../fixes/fix';
+import { newApplicationFailoverSeconds, supportsApplicationFailover } from '../kubernetes/failover';
+import { isClosed } from '../network/admin-networks';
+import { redirectedClassOf } from '../rainbond/application-volumes';
+import { consoleTlsOf } from '../rainbond/console-tls';
+import { assumedInternetAccess, internetAccessOf } from '../rainbond/internet-access';
+import { type InstallFix, installFixes } from '../releases/install-fixes';
+import { type RuleContext, rule } from '../rule';
+import { type Plan, rainbondSchema } from '../schema';
+
+type Scope = {
+  affects: (plan: Plan) => boolean;
+  /** For a fix that needs a plan field: sets it, and returns false if it was set already. */
+  enable?: (plan: Plan) => boolean;
+};
+
+const scopes: Record<InstallFix, Scope> = {
+  'ipv6-isolation': { affects: isClosed },
+  'console-https': { affects: (plan) => consoleTlsOf(plan) !== null },
+  'new-volumes': { affects: (plan) => redirectedClassOf(plan) !== null },
+  'open-files': { affects: (plan) => distributionOf(plan).made },
+  'mysql-image': { affects: hasOwnMysql },
+  'gateway-failover': { affects: (plan) => Boolean(rainbondOf(plan).apisix) },
+  'application-failover': {
+    affects: supportsApplicationFailover,
+    enable: ({ kubernetes }) => {
+      if (kubernetes.applicationFailoverSeconds !== undefined) return false;
+      kubernetes.applicationFailoverSeconds = newApplicationFailoverSeconds;
+      return true;
+    },
+  },
+  builds: {
+    affects: ({ rainbond }) =>
+      rainbondSchema.options.some(({ shape }) => shape.kind.value === rainbond.kind && 'internetAccess' in shape),
+    // `preload` stays: the site's bundle or mirrors may lack more images, and that must not delay the other fixes.
+    enable: (plan) => {
+      if (internetAccessOf(plan)) return false;
+      Object.assign(plan.rainbond, { internetAccess: assumedInternetAccess(plan) });
+      return true;
+    },
+  },
+};
+
+type Cluster = Pick<RuleContext, 'plan' | 'installed' | 'installedFixes'>;
+
+function missingFixes({ plan, installed, installedFixes }: Cluster): InstallFix[] {
+  if (!installed || !installedFixes) return [];
+  return installFixes.filter((id) => !installedFixes.includes(id) && [installed, plan].every(scopes[id].affects));
+}
+
+const lacksField = (plan: Plan, id: InstallFix): boolean => scopes[id].enable?.(structuredClone(plan)) ?? false;
+
+/** The fixes that the cluster gains from an install of the plan as it is. */
+export const fixesOfNextInstall = (cluster: Cluster): InstallFix[] =>
+  missingFixes(cluster).filter((id) => !lacksField(cluster.plan, id));
+
+const enableFixes = fix('enable-fixes', z.strictObject({ fixes: z.string() }), (plan, { fixes }) =>
+  installFixes
+    .filter((id) => fixes.split(',').includes(id) && scopes[id].affects(plan))
+    .map((id) => scopes[id].enable?.(plan))
+    .includes(true),
+);
+
+/** One finding for all fixes that the cluster lacks. Its values are `yes`, `no` or `unset` for each fix. */
+export const planUpdate = rule('plan.update', 'kubernetes', (context) => {
+  const missing = missingFixes(context);
+  if (missing.length === 0) return [];
+  const unset = missing.filter((id) => lacksField(context.plan, id));
+  const stateOf = (id: InstallFix) => (unset.includes(id) ? 'unset' : missing.includes(id) ? 'yes' : 'no');
+  const states = Object.fromEntries(installFixes.map((id) => [id.replaceAll('-', '_'), stateOf(id)]));
+  return [
+    {
+      severity: 'warn',
+      values: { count: missing.length, unset: unset.length, ...states },
+      fix: unset.length > 0 ? enableFixes.offer({ fixes: unset.join() }) : null,
+    },
+  ];
+});
