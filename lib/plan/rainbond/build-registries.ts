@@ -1,3 +1,4 @@
+import { certificatesPem } from '@/lib/text/pem';
 import type { Plan } from '../schema';
 import { dockerHub, loginAt, registryRoot } from '../sources/candidates';
 import { sourceProblems } from '../sources/source-problems';
@@ -46,8 +47,8 @@ export const assumesWrongScheme = (plan: Plan): boolean =>
   plan.registry.kind === 'external' && plan.registry.scheme !== (rainbondBefore(plan, '6.9.6') ? 'http' : 'https');
 
 export const registryCaOf = ({ registry }: Plan): string =>
-  registry.kind === 'external' && registry.scheme === 'https' ? registry.ca.trim() : '';
+  registry.kind === 'external' && registry.scheme === 'https' ? certificatesPem(registry.ca).trim() : '';
 
 /** PEM certificates that builds trust in addition to their image's; '' for none. */
 export const buildCaOf = (plan: Plan): string =>
-  internetAccessOf(plan) ? `${registryCaOf(plan)}\n${sourcesForBuilds(plan).ca}`.trim() : '';
+  internetAccessOf(plan) ? `${registryCaOf(plan)}\n${certificatesPem(sourcesForBuilds(plan).ca)}`.trim() : '';
