@@ -5,6 +5,7 @@ import { receiveAlerts } from './smoke/alerts';
 import { expectDatabaseProcess, expectPlanToleration } from './smoke/applications';
 import { expectClosed } from './smoke/closed';
 import { expectConsoleHttps } from './smoke/console-https';
+import { expectDockerfileBuild } from './smoke/dockerfile-build';
 import { expectEncryptionAndAudit, expectMetrics, expectSpreadAndBudgets } from './smoke/failover';
 import { expectGatewayFailover } from './smoke/gateway';
 import { expectVolumePreparation } from './smoke/new-volumes';
@@ -42,6 +43,7 @@ import {
   choose,
   noCause,
   rainbondRuns,
+  realRainbond,
   recovered,
   sharedClass,
   storageForRainbond,
@@ -318,6 +320,13 @@ test('PostgreSQL moves once its host is confirmed as off, and has every acknowle
   console.log(`PostgreSQL committed again ${since(confirmed)} after that, ${since(killed)} after the kill`);
   await nothingLost(ordering, 'PostgreSQL');
 });
+
+// The stand-in builds nothing. On a kept cluster, `-g Dockerfile` runs this alone.
+if (realRainbond)
+  test('a Dockerfile is built and deployed on the remaining hosts @failover', () => {
+    test.setTimeout(20 * 60_000);
+    return expectDockerfileBuild(applicationVip(facts), login, nodes);
+  });
 
 test('the host’s return sends one recovery message and removes the taint, and PostgreSQL stays where it is @failover', async () => {
   test.setTimeout(15 * 60_000);

@@ -30,6 +30,9 @@ type ComponentSpec = {
   env?: Record<string, string>;
 };
 
+/** `port`: the one that the Dockerfile exposes. */
+type SourceSpec = { name: string; gitUrl: string; port: number };
+
 type Component = {
   alias: string;
   /** Opens its port at the entry, and returns its domain. */
@@ -44,6 +47,8 @@ export type RainbondConsole = {
   /** Returns its ID. Replaces an application of that name. */
   createApplication(name: string): Promise<number>;
   addComponent(application: number, spec: ComponentSpec): Promise<Component>;
+  /** Only with the real Rainbond. */
+  addSourceComponent(application: number, spec: SourceSpec): Promise<Component>;
   /** Their names. */
   applications(): Promise<string[]>;
   /** Deploys the install's test server, and resolves when it answers at the entry. Replaces an application of that name. */
@@ -116,7 +121,7 @@ export async function signIn(entry: string, { user, password }: Login): Promise<
   const team = (method: string, path: string, body?: object) =>
     call({
       method,
-      path: `teams/default/${path}?region_name=rainbond`,
+      path: `teams/default/${path}${path.includes('?') ? '&' : '?'}region_name=rainbond`,
       headers: { 'content-type': 'application/json', authorization: `GRJWT ${token}` },
       body: body && JSON.stringify(body),
     });
@@ -153,6 +158,33 @@ export async function signIn(entry: string, { user, password }: Login): Promise<
     await team('POST', `apps/${alias}/ports`, { port, protocol, is_inner_service: true });
     const data = { volume_name: 'data', volume_path: volume, volume_type: 'share-file', volume_capacity: 1 };
     if (volume) await team('POST', `apps/${alias}/volumes`, data);
+    return createInRegion(alias, port);
+  }
+
+  async function addSourceComponent(application: number, { name, gitUrl, port }: SourceSpec): Promise<Component> {
+    const component = await team('POST', 'apps/source_code', {
+      group_id: application,
+      code_from: 'gitlab_manual',
+      server_type: 'git',
+      git_url: gitUrl,
+      code_version: 'master',
+      service_cname: name,
+      k8s_component_name: name,
+      arch: 'amd64',
+    });
+    const alias = z.object({ service_alias: z.string() }).parse(component.bean).service_alias;
+    const started = await team('POST', `apps/${alias}/check`, {});
+    const { check_uuid } = z.object({ check_uuid: z.string() }).parse(started.bean);
+    const ended = z.looseObject({ check_status: z.enum(['success', 'failure']) });
+    // Reading the result saves the detected language and port.
+    const result = await until(`the detection of ${gitUrl}`, usualTimeoutMs, async () =>
+      ended.parse((await team('GET', `apps/${alias}/check?check_uuid=${check_uuid}`)).bean),
+    );
+    if (result.check_status === 'failure') throw new Error(`Rainbond rejected ${gitUrl}: ${JSON.stringify(result)}`);
+    return createInRegion(alias, port);
+  }
+
+  async function createInRegion(alias: string, port: number): Promise<Component> {
     await team('POST', `apps/${alias}/build`, { is_deploy: false });
     return {
       alias,
@@ -195,6 +227,7 @@ export async function signIn(entry: string, { user, password }: Login): Promise<
   return {
     createApplication,
     addComponent,
+    addSourceComponent,
     applications: async () => (await groups()).map(({ group_name }) => group_name),
     async deploy(name, { volume = true, timeoutMs = usualTimeoutMs, image = testImage } = {}) {
       const server = await addComponent(await createApplication(name), {

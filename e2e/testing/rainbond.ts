@@ -26,7 +26,7 @@ export const mysql = { node: 'node4', user: 'rainbond', password: `lab's "$pw"\\
 export const sharedClass = 'lab-shared';
 const suffix = 'apps.lab.example';
 
-const realRainbond = Boolean(process.env.LAB_RAINBOND_SOURCE);
+export const realRainbond = Boolean(process.env.LAB_RAINBOND_SOURCE);
 
 /** Composes the lab's bundle, and says which Rainbond it has. */
 export async function bundleWithRainbond(more: 'mysql' | 'ceph' | 'longhorn'): Promise<void> {
