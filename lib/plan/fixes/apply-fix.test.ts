@@ -82,6 +82,10 @@ function drawnPlan(seed: number): Plan {
         if (random() < 0.1) host.failureDomain = 'X';
       }
       if (random() < 0.2) plan.kubernetes.reserveMemory = undefined;
+      if (random() < 0.2 && plan.rainbond.kind === '6.x' && plan.registry.kind === 'external') {
+        Object.assign(plan.rainbond, { installVersion: 'v6.9.8-release', preload: undefined });
+        plan.registry.scheme = 'http';
+      }
     },
     one(...planTemplates),
   );
