@@ -213,6 +213,7 @@ export const operations: Access = {
   'POST /plans/{planId}/duplicate': 'plan:write',
   'POST /plans/{planId}/findings/accept': 'plan:write',
   'POST /plans/{planId}/findings/withdraw': 'plan:write',
+  'POST /plans/{planId}/update': 'plan:write',
   'POST /plans/{planId}/fixes': 'run:start',
   'POST /plans/{planId}/fixes/preview': 'host:connect',
   'POST /plans/{planId}/install': 'run:start',
