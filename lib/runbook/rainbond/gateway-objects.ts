@@ -31,10 +31,14 @@ return function()
 end
 `;
 
-/** The controller writes 60 s into every Ingress, and into routes that set only a read timeout. That overrides nginx's setting. */
-const replaceDefaultTimeout = `return function(_, ctx)
+/**
+ * Restores two nginx settings that routes override. The controller writes 60 s into every Ingress, and into routes that set only a read
+ * timeout. WebSocket routes pass on the client's `Connection: keep-alive`, so the gateway would close first and run out of ports (TIME_WAIT).
+ */
+const restoreProxySettings = `return function(_, ctx)
   local timeout = ctx.matched_route and ctx.matched_route.value.timeout or ctx.upstream_conf and ctx.upstream_conf.timeout
   if timeout and timeout.connect == 60 then timeout.connect = ${gatewayConnectSeconds} end
+  if not ctx.var.http_upgrade then ctx.var.upstream_connection = "close" end
 end
 `;
 
@@ -101,7 +105,7 @@ export const gatewayObjects = (has: { console: boolean; registry: boolean }) => 
   ...tcpRoutes(has.console).map((name) => apisix('ApisixUpstream', name, { retries: 15 })),
   ...(has.registry ? registryObjects : []),
   apisix('ApisixGlobalRule', 'slipway-connect-timeout', {
-    plugins: [plugin('serverless-pre-function', { phase: 'before_proxy', functions: [replaceDefaultTimeout] })],
+    plugins: [plugin('serverless-pre-function', { phase: 'before_proxy', functions: [restoreProxySettings] })],
   }),
   onCheckHost(checkRoute.name, '/*', 1, [
     // Runs before fault-injection, whose priority is 11000.
