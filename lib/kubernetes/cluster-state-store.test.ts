@@ -98,6 +98,18 @@ describe('ClusterStateStore', () => {
     expect(lines).toEqual(Array(2).fill('pod kube-system/coredns-1: Warning FailedMount no such secret'));
   });
 
+  it('omits the false warning about the gateway’s retries, but not other warnings about them', () => {
+    const { store, lines } = newStore();
+    const involvedObject = { kind: 'ApisixUpstream', namespace: 'rbd-system', name: 'rbd-api-api' };
+    store.event({
+      ...event(1),
+      involvedObject,
+      message: "ApisixIngress synced failed, with error: upstream doesn't exist.",
+    });
+    store.event({ ...event(2), involvedObject, message: 'retries: invalid value' });
+    expect(lines).toEqual([expect.stringContaining('invalid value')]);
+  });
+
   it('leaves out what happened long before the watch', () => {
     const { store, lines } = newStore();
     store.event(event(1, now - 3_600_000));

@@ -91,6 +91,8 @@ export class ClusterStateStore {
     if ((this.#events.get(uid) ?? 0) >= count || eventAt(event) < this.#since) return;
     this.#events.set(uid, count);
     const line = eventLine(event);
+    // APISIX's controller repeats this every minute for the retries of Rainbond's TCP routes, although they are in effect.
+    if (/^apisixupstream rbd-system\/rbd-.* upstream doesn't exist/.test(line)) return;
     if (!this.#listed && this.#sink.wasSaid?.(line)) return;
     this.tell({ kind: 'event', said: line });
   }
