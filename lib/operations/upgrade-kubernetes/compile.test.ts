@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Plan } from '@/lib/plan/schema';
+import { runWith } from '@/lib/runbook/kubernetes/testing/host';
 import type { Step } from '@/lib/runbook/runbook';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
 import { compileUpgrade, type Upgrade } from './compile';
@@ -142,4 +143,22 @@ test('kubeadm gets the folder of patches that each host was installed with, and 
   }
   expect(folderOf(steps, worker)).toBe('/srv/Join');
   expect(stepsOf().find(({ id }) => id === worker)?.act).not.toContain('--patches');
+});
+
+test('admission policies are written after the last API server and before the first drain', () => {
+  const kubernetes = { ...plan.kubernetes, fastFailover: true, applicationFailoverSeconds: 5 };
+  const steps = stepsOf({ plan: { ...plan, kubernetes } });
+  const ids = (action: string) => steps.filter((step) => step.action === action).map(({ id }) => id);
+  for (const action of ['failover-policy', 'application-failover', 'upgrade-policies']) {
+    expect(before(steps, `${action}/node-1`)).toContain(ids('upgrade-control-plane').at(-1));
+    expect(before(steps, ids('upgrade-drain')[0] ?? '')).toContain(`${action}/node-1`);
+  }
+});
+
+test('only Slipway’s outdated policies and bindings are rewritten', () => {
+  const { act = '', verify = '' } = stepsOf().find(({ action }) => action === 'upgrade-policies') ?? {};
+  const list = 'slipway-builds\nslipway-old 1.36\nslipway-done 1.37\nforeign';
+  const kubectl = `if [ "$1" = get ]; then echo '${list}'; else echo "\${3#*/}" >&3; fi`;
+  expect(runWith({ kubectl }, act.replace('\n', '\nexec 3>&1\n')).said).toBe('slipway-builds\nslipway-old\n'.repeat(2));
+  for (const each of [kubectl, 'exit 1']) expect(runWith({ kubectl: each }, verify).exitCode).toBe(1);
 });

@@ -12,9 +12,7 @@ import { type Plan, serviceRoles } from '@/lib/plan/schema';
 import { programNames, supply } from '@/lib/runbook/artifacts';
 import { artifactsFor, type Context, contextOf, type Target } from '@/lib/runbook/context';
 import { withDownloads } from '@/lib/runbook/downloads';
-import { applicationFailover } from '@/lib/runbook/kubernetes/application-failover';
 import { containerRuntime } from '@/lib/runbook/kubernetes/container-runtime';
-import { failoverPolicy } from '@/lib/runbook/kubernetes/failover-policy';
 import { gateOf } from '@/lib/runbook/kubernetes/gate';
 import { importImages, unpinImages } from '@/lib/runbook/kubernetes/images';
 import { adminKubeconfig } from '@/lib/runbook/kubernetes/kubeconfig';
@@ -34,6 +32,7 @@ import { type AcceptedPods, drain, uncordon } from '../drain';
 import { copyForRainbond } from '../renew-certificates/compile';
 import { renewEtcdHosts } from '../renew-certificates/of-etcd-hosts';
 import { etcdHostUpgrade, newerPatch } from './etcd-hosts';
+import { policySteps } from './policies';
 
 export type Upgrade = {
   /** As the cluster is to be, with the new version. */
@@ -94,16 +93,9 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
   ]);
   // kubeadm renews the certificates of what it upgrades.
   const copies = copyForRainbond(plan, planes).map((each) => ({ ...each, phase: 'upgrade-control-planes' }));
-  // In the new minor's API version, before the drains create platform pods.
-  const forApplications = plan.kubernetes.applicationFailoverSeconds === undefined ? [] : applicationFailover(context);
-  const policy = [...failoverPolicy(context), ...forApplications].map((each) => ({
-    ...each,
-    phase: 'upgrade-control-planes',
-    needs: lastOf(planes),
-  }));
-  const ownNodes = inTurn(controlPlanes, policy.length > 0 ? policy.map(idOf) : lastOf(planes), (each) =>
-    node(upgrade, context, each, each),
-  );
+  // Before the drains create pods.
+  const policy = policySteps(context, lastOf(planes));
+  const ownNodes = inTurn(controlPlanes, lastOf([...planes, ...policy]), (each) => node(upgrade, context, each, each));
   const nodes = [...ownNodes, ...workerSteps(upgrade, context, workers, lastOf(ownNodes))];
   const opened = nodes.filter(({ action }) => action === 'upgrade-return').map(idOf);
   const { steps: network, namespaces } = networkOf(context, [...opened, ...copies.map(idOf)]);

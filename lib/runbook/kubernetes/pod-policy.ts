@@ -1,4 +1,4 @@
-import { minorOf, policyApiVersion } from '@/lib/plan/kubernetes/failover';
+import { policyApiVersion } from '@/lib/plan/kubernetes/failover';
 import type { Plan } from '@/lib/plan/schema';
 import type { Document } from '../overridden-file';
 
@@ -14,8 +14,7 @@ type PodPolicy = {
 /** A MutatingAdmissionPolicy that changes the tolerations of new pods, and its binding. */
 export function podPolicy(plan: Plan, { name, namespaces, conditions, patch }: PodPolicy): Document[] {
   const apiVersion = policyApiVersion(plan);
-  // A write in each minor stores the objects in its API version, before an older one is removed.
-  const metadata = { name, annotations: { 'slipway.io/kubernetes': `1.${minorOf(plan)}` } };
+  const metadata = { name };
   return [
     {
       ...{ apiVersion, kind: 'MutatingAdmissionPolicy', metadata },
