@@ -54,3 +54,10 @@ test('the service removes only Slipway’s taint, and only from nodes that repor
     said: 'patch ready\npatch starting\n',
   });
 });
+
+test('a retry asks every other host again before it taints the node', () => {
+  expect(goldenRunbook('confirm-host-off').steps.at(-1)?.renews).toEqual([
+    'host-off-check/node-2',
+    'host-off-check/node-3',
+  ]);
+});

@@ -78,7 +78,7 @@ export function compileHostOff(plan: Plan, host: PlanHost, witnesses: PlanHost[]
     phase,
     needs: ids(services),
     observe: 'exit 1',
-    // Checks again, because a resumed run skips the steps that have succeeded.
+    // Checks again, because a run that resumes after a restart of Slipway skips the steps that have succeeded.
     act: `${functions}\nrequire_silence\ntaint_node`,
     verify: `${functions}\nwait_for 180 'Kubernetes to release the StatefulSet pods' pods_released`,
     deadlineSeconds: { verify: 300 },
@@ -91,7 +91,8 @@ export function compileHostOff(plan: Plan, host: PlanHost, witnesses: PlanHost[]
     hosts: witnesses.map(({ name, address, roles }) => ({ name, address, roles })),
     phases: [{ id: phase }],
     secrets: [],
-    steps: [...checks, ...services, taint],
+    // By the time of a retry, the host may be running again where only some of the others can reach it.
+    steps: [...checks, ...services, { ...taint, renews: ids(checks) }],
     watch: null,
   });
 }
