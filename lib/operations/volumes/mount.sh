@@ -15,7 +15,9 @@ users_of() { # CLAIM: `POD NODE` for each pod that uses it
 }
 
 pod_manifest() { # IMAGE NODE
-  local claim index=0 mounts='' volumes='' placement=''
+  local claim index=0 mounts='' volumes=''
+  # With the applications' short failover time, a brief stall of the node would unmount the volume in the middle of a copy.
+  local placement='tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 360}]'
   for claim in $claims; do
     mounts+="{name: v$index, mountPath: /volume/$index},"
     volumes+="{name: v$index, persistentVolumeClaim: {claimName: \"$claim\"}},"

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { mountFunctions } from './steps';
 
 /** kubectl's answers are canned. The scenarios disaster-recovery and disaster-recovery-three run its templates. */
@@ -35,4 +36,11 @@ test.each([
     },
   );
   expect([status, stdout.trim(), stderr.trim()]).toEqual([0, located, podNode]);
+});
+
+test.each(['', 'node-1'])('the pod for node "%s" outlasts a short interruption of its node', (node) => {
+  const script = `${mountFunctions({ namespace: 'shop', claim: 'data' }, { node })}\npod_manifest pause '${node}'`;
+  const [toleration] = parse(spawnSync('bash', ['-c', script], { encoding: 'utf8' }).stdout).spec.tolerations;
+  expect([undefined, 'node.kubernetes.io/unreachable']).toContain(toleration.key);
+  expect(toleration.tolerationSeconds ?? Number.POSITIVE_INFINITY).toBeGreaterThan(300);
 });
