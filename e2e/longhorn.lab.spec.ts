@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './testing/console';
-import { disableMetricsServer, retryingTimeouts } from './testing/emulated';
+import { allowForEmulation, retryingTimeouts } from './testing/emulated';
 import { createOwner, field, install, openStep, planAddress, planForMachines, review, saved } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
 import {
@@ -65,7 +65,7 @@ test('Longhorn comes with the install, which proves it on both workers', async (
   await choose(page, /^Storage$/, /^Longhorn/);
   await field(page, 'storage.replicas').fill('2');
   await saved(page);
-  await disableMetricsServer(page);
+  await allowForEmulation(page);
   await started();
   await applyOverrides('longhorn');
   await installed();

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from './testing/console';
-import { disableMetricsServer, retryingTimeouts } from './testing/emulated';
+import { allowForEmulation, retryingTimeouts } from './testing/emulated';
 import { createOwner, install, openStep, planAddress, planForMachines, review, saved } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
 import { picturesOf } from './testing/looks';
@@ -56,7 +56,7 @@ test('one host serves volumes that another node reads', async () => {
   await server.getByRole('checkbox', { name: 'node1' }).uncheck();
   await server.getByRole('checkbox', { name: 'node2' }).check();
   await saved(page);
-  await disableMetricsServer(page);
+  await allowForEmulation(page);
   await installed();
   expect(await lab.ssh('node2', `cat ${folder}/archived-*/proof`)).toBe('slipway-storage-proof\n');
 });

@@ -46,7 +46,12 @@ function withLonghorn(plan: Plan): void {
   const env = ['HUB', 'MINIO'].map((name) => ({ name: `${name}_DATA_STORAGE_REQUEST`, value: '1' }));
   plan.hosts[0]?.roles.push('gateway', 'build');
   plan.storage = Object.assign(newChoice('storage', 'longhorn'), { replicas: 2 });
-  Object.assign(plan.kubernetes, { fastFailover: false, metricsServer: false, auditLog: false });
+  Object.assign(plan.kubernetes, {
+    fastFailover: false,
+    metricsServer: false,
+    auditLog: false,
+    applicationFailoverSeconds: 240,
+  });
   Object.assign(plan.rainbond, { replicas: 1, consoleReplicas: 1, values: JSON.stringify({ operator: { env } }) });
 }
 

@@ -5,9 +5,11 @@ import { slowly } from './volume-writer';
 
 /** Allowances for hosts that are emulated, and so ten times slower than real ones. */
 
-/** On an emulated machine the metrics server fails its probes and keeps restarting. */
-export const disableMetricsServer = (page: Page) =>
-  changePlan(page, ({ kubernetes }) => Object.assign(kubernetes, { metricsServer: false }));
+/** On an emulated machine the metrics server keeps failing its probes, and a busy kubelet stalls for long enough to have its pods evicted. */
+export const allowForEmulation = (page: Page) =>
+  changePlan(page, ({ kubernetes }) =>
+    Object.assign(kubernetes, { metricsServer: false, applicationFailoverSeconds: 240 }),
+  );
 
 /**
  * Pods can take longer to start than a step waits. The first such timeout is retried; any other failure fails the test.

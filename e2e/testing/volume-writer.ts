@@ -27,6 +27,8 @@ spec:
     metadata: {labels: {app: ${name}}}
     spec:
       nodeName: ${node}
+      # With nodeName, each replacement would land on the lost host and be evicted again within seconds.
+      tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 360}]
       terminationGracePeriodSeconds: 1
       containers:
       - name: main
