@@ -1,4 +1,5 @@
 import { applicationClassOf } from '@/lib/plan/rainbond/application-volumes';
+import { certificatesPem } from '@/lib/text/pem';
 import { scriptFile } from '@/lib/text/script-file';
 import type { StepFile } from '../runbook';
 import { file } from '../step';
@@ -18,7 +19,8 @@ export function deployApplication(target: RainbondTarget, action: string): { scr
   const folder = `/run/slipway/${action}`;
   const password = passwordFile(action);
   const external = registry.kind === 'external' ? registry : null;
-  const ca = external?.ca.trim() ? [file(`${folder}/registry-ca.pem`, '0600', `${external.ca.trim()}\n`)] : [];
+  const pem = certificatesPem(external?.ca ?? '').trim();
+  const ca = pem ? [file(`${folder}/registry-ca.pem`, '0600', `${pem}\n`)] : [];
   // Hosted registries allow no deeper path than namespace/name.
   const repository = external?.namespace ? `${external.namespace}/slipway-proof` : 'slipway-proof/server';
   const parameters = {
