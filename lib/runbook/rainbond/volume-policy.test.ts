@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { samplePlan } from '@/lib/plan/samples';
 import { type PlanHost, rainbondSchema, storageSchema } from '@/lib/plan/schema';
 import { planWith, targetOf } from './testing';
 import { rainbondVolumePolicy } from './volume-policy';
@@ -21,4 +22,15 @@ test.each<[string, PlanHost['roles'], string[]]>([
   const objects = parseAllDocuments(text).map((each) => each.toJS());
   const placing = objects.filter(({ metadata }) => metadata.name === 'slipway-database-placement');
   expect(placing.map((each) => each.kind)).toEqual(kinds);
+});
+
+test('policies that were applied in an earlier API version count as outdated', () => {
+  const rainbond = rainbondSchema.parse({ kind: '6.x', applicationVolumes: true });
+  const target = targetOf(planWith({ rainbond, storage: storageSchema.parse({ kind: 'longhorn' }) }));
+  const [alpha, beta, laterBeta] = ['v1.33.1', 'v1.34.1', 'v1.35.1'].map((version) => {
+    const kubernetes = { ...samplePlan().kubernetes, fastFailover: true, version };
+    return rainbondVolumePolicy({ ...target, plan: { ...target.plan, kubernetes } })?.observe ?? expect.fail(version);
+  });
+  expect(beta).not.toBe(alpha);
+  expect(laterBeta).toBe(beta);
 });

@@ -129,7 +129,8 @@ export function rainbondVolumePolicy(target: RainbondTarget): Step | null {
     ...withBindings(prepareContainer, preparation, { ...scopes, monitor }),
     ...database.map(([kind, spec]) => ({ kind, name: databaseName, spec })),
   ];
-  const digest = sha256(JSON.stringify(wanted)).slice(0, 16);
+  // With the API version, so that an install after a Kubernetes upgrade stores the objects in the new one.
+  const digest = sha256(JSON.stringify([apiVersion, wanted])).slice(0, 16);
   const labels = { [volumePolicyLabel]: digest };
   const objects = wanted.map(({ kind, name, spec }) => ({ apiVersion, kind, metadata: { name, labels }, spec }));
   const path = '/run/slipway/rainbond-volumes/policy.yaml';
