@@ -83,6 +83,12 @@ test.each([
   expect(await outcomes('copy-1')).toEqual([expected, 'runs']);
 });
 
+test('without its claim, a needed copy is kept, and no rollback is suggested', async () => {
+  claims = [];
+  addCopy('copy-1', 'unfinished');
+  expect(await outcomes('copy-1')).toEqual(['no-claim', 'no-claim']);
+});
+
 test('an interrupted rollback can only be repeated', async () => {
   addCopy('copy-1');
   await record(restore('copy-1'), 'succeeded');

@@ -29,8 +29,8 @@ export async function prepareVolumeFinish(
   const volume = look.volumes.find((each) => nameOf(each) === nameOf(kept));
   const values = { volume: nameOf(kept), copy: idOf(kept), time: momentOf(kept) };
   if (rollback && !kept.complete) return { ...known, ...refusal('incomplete', values) };
-  if (rollback && !volume) return { ...known, ...refusal('no-claim', values) };
   const needed = neededCopy(kept, all);
+  if ((rollback || needed === kept) && !volume) return { ...known, ...refusal('no-claim', values) };
   if (needed && !(rollback && needed === kept))
     return { ...known, ...refusal('unfinished', { ...values, copy: idOf(needed), time: momentOf(needed) }) };
   if (!rollback && kept.complete && kept.load === 'unknown')
