@@ -32,7 +32,7 @@ export async function startContainerd(bundle: string) {
   };
   async function run(script: string): Promise<string> {
     const local = script.replace(scriptHead, '').replace(/\/(etc\/containerd|var\/lib\/slipway)/g, folder);
-    return (await promisify(execFile)('bash', ['-Eeuo', 'pipefail', '-c', local], options)).stdout.trim();
+    return (await promisify(execFile)('bash', ['--norc', '-Eeuo', 'pipefail', '-c', local], options)).stdout.trim();
   }
   async function cri(method: string, message: Message): Promise<string> {
     const session = connect('http://localhost', { createConnection: () => createConnection(socket) });

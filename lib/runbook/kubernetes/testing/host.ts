@@ -11,7 +11,8 @@ export function runWith(programs: Record<string, string>, script: string): { exi
       writeFileSync(join(folder, name), `#!/bin/bash\n${body}\n`, { mode: 0o755 });
     const { status, stdout, stderr } = spawnSync(
       'bash',
-      ['-c', `set -Eeuo pipefail\n${script.replace(/^export PATH.*\n/, '')}`],
+      // Node.js passes a socket as stdin, which makes bash read .bashrc.
+      ['--norc', '-c', `set -Eeuo pipefail\n${script.replace(/^export PATH.*\n/, '')}`],
       { env: { ...process.env, PATH: `${folder}:${process.env.PATH}` }, encoding: 'utf8' },
     );
     return { exitCode: status, said: `${stdout}${stderr}` };
