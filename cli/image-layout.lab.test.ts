@@ -5,7 +5,7 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readBundle } from '@/lib/artifacts/read-bundle';
-import { labDo, labFolder, labWanted } from '@/lib/hosts/testing/lab-target';
+import { labBundle, labDo, labFolder, labWanted } from '@/lib/hosts/testing/lab-target';
 import { type LayoutImage, layoutFile, layoutIndex } from '@/lib/plan/images/oci-layout';
 import { compile } from '@/lib/runbook/compile';
 import { exportStep } from '@/lib/runbook/export-shell';
@@ -51,7 +51,7 @@ function convert(archive: string, images: string): LayoutImage[] {
 
 /** The lab's bundle, with the scheduler's archive and the one for every node made into a layout. */
 function makeBundle(): void {
-  const from = execFileSync(lab, ['bundle'], { encoding: 'utf8', env: environment }).trim();
+  const from = labBundle();
   rmSync(shared, { recursive: true, force: true });
   cpSync(from, shared, { recursive: true, filter: (name) => !/rainbond|helm/.test(path.relative(from, name)) });
   const images = path.join(shared, 'images');

@@ -95,6 +95,7 @@ export const scenarios: Scenario[] = [
       'lib/preflight/{checks,probes}/**',
       'lib/preflight/session*',
       'lib/modules/**/checks{*,/**}',
+      'lib/modules/database/private-images*',
       'cli/preflight*',
     ],
   },

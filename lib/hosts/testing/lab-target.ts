@@ -59,3 +59,7 @@ export function labTarget(
 export function labDo(...words: string[]): void {
   execFileSync(lab, words, { env: { ...process.env, LAB_DIR: labFolder }, stdio: 'pipe' });
 }
+
+/** Composes the lab's bundle, and returns its folder. */
+export const labBundle = (): string =>
+  execFileSync(lab, ['bundle'], { env: { ...process.env, LAB_DIR: labFolder }, encoding: 'utf8' }).trim();
