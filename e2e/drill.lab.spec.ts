@@ -66,9 +66,9 @@ test.beforeAll(async ({ browser }) => {
   await install(page);
   plan = planAddress(page);
   console.log(`SLIPWAY_E2E_PLAN=${plan} SLIPWAY_DATA=${running.dataDir}`);
+  await nameMysqlImages(facts.hosts);
   await storageForRainbond();
   await lowerCpuRequests();
-  await nameMysqlImages(facts.hosts);
   await rainbondRuns(page, 30);
   await page.getByRole('link', { name: 'Test failover' }).click();
   await expect(page.getByRole('heading', { name: 'Failure drill for lab' })).toBeVisible();

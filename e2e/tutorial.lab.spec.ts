@@ -160,9 +160,9 @@ test('5 and 6: the install, at most five clicks after the dialog, and the consol
   console.log(`clicks after the dialog: ${clicks.join(', ')}`);
   // The keys and Install, and two for the optional visit to the editor.
   expect(clicks).toHaveLength(4);
+  await nameMysqlImages(facts.hosts);
   await storageForRainbond();
   await lowerCpuRequests();
-  await nameMysqlImages(facts.hosts);
   const showLogin = control(label());
   await endsWell(page, showLogin, 25 * 60_000);
   await shot('5-installed');

@@ -86,11 +86,10 @@ export async function acceptHosts({ page, facts }: Platform): Promise<void> {
 /** What the lab has to add to a cluster while it is installed. */
 export async function helpInstall({ facts }: Platform): Promise<void> {
   const node = firstNode(facts);
-  if (facts.hosts.length > 1) await storageForRainbond();
+  if (facts.hosts.length > 1) await Promise.all([nameMysqlImages(facts.hosts), storageForRainbond()]);
   const ready = () => lab.kubectl(node, 'get --raw /readyz').catch(() => '');
   await expect.poll(ready, { timeout: 15 * 60_000, intervals: [3000] }).toBe('ok');
   await lowerCpuRequests(node);
-  if (facts.hosts.length > 1) await nameMysqlImages(facts.hosts);
 }
 
 /** Returns the seconds that the run took. */

@@ -25,7 +25,7 @@ export async function clusterWithMysql(page: Page, ownerLink: string, facts: Lab
   await endsWell(page, page.getByText('Kubernetes is running on 3 nodes'), 25 * 60_000);
 }
 
-/** While an install runs. The lab's images have names of its own; the plan asks for the makers'. */
+/** Gives the lab's images their upstream names. Call it for every new node as the install starts: the step `mysql-images` waits five minutes. */
 export async function nameMysqlImages(hosts: LabFacts['hosts']): Promise<void> {
   const tag = (image: string) =>
     `until ctr -n k8s.io images tag --force docker.io/lab/${image} docker.io/library/${image}; do sleep 2; done 2> /dev/null`;
