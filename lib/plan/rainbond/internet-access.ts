@@ -1,5 +1,6 @@
 import type { Plan } from '../schema';
 import { loginAt } from '../sources/candidates';
+import { rainbondBefore } from './console-setup';
 
 /** Undefined for plans without the field, and for lines that don't have it. */
 export const internetAccessOf = ({ rainbond }: Pick<Plan, 'rainbond'>) =>
@@ -20,6 +21,9 @@ export function buildProxyOf(plan: Pick<Plan, 'rainbond'>): BuildProxy | null {
   const access = internetAccessOf(plan);
   return access?.kind === 'proxy' ? access : null;
 }
+
+/** Before 6.9.6, a clone over HTTPS ignores HTTPS_PROXY, and uses GITHUB_PROXY for github.com (rainbond `builder/sources/git.go`). */
+export const gitIgnoresProxy = (plan: Plan): boolean => buildProxyOf(plan) !== null && rainbondBefore(plan, '6.9.6');
 
 export const bypassEntries = ({ bypass }: BuildProxy): string[] => bypass.split(/[\s,]+/).filter(Boolean);
 

@@ -87,6 +87,16 @@ test.each(['plain', 'p@ss:w/rd?#%41', ` "$(id)" 'x' \\ *`, '密码é'])(
   },
 );
 
+test('only a release whose Git client ignores HTTPS_PROXY gets GITHUB_PROXY', () => {
+  const variables = (internetAccess: object, installVersion: string) =>
+    variablesOf(planOf(undefined, {}, { rainbond: { kind: '6.x', installVersion, internetAccess } }));
+  const secretKeyRef = { name: 'slipway-build-proxy', key: 'url', optional: true };
+  const github = { name: 'GITHUB_PROXY', valueFrom: { secretKeyRef } };
+  expect(variables(proxy, 'v6.9.5-release')).toContainEqual(github);
+  expect(variables(proxy, 'v6.9.6-release')).not.toContainEqual(github);
+  expect(variables(none, 'v6.9.5-release')).not.toContainEqual(github);
+});
+
 test('an invalid proxy is not compiled', () => {
   expect(() => stepOf(planOf({ ...proxy, url: 'http://me:word@proxy.example' }))).toThrow(/value-unusable/);
 });

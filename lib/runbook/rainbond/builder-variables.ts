@@ -1,5 +1,5 @@
 import { deploymentMirrors, hubMirrors, mirrorUrl } from '@/lib/plan/rainbond/build-registries';
-import { buildProxyOf, bypassEntries, internetAccessOf } from '@/lib/plan/rainbond/internet-access';
+import { buildProxyOf, bypassEntries, gitIgnoresProxy, internetAccessOf } from '@/lib/plan/rainbond/internet-access';
 import type { Plan } from '@/lib/plan/schema';
 import type { Document } from '../overridden-file';
 import { sha256 } from '../sha256';
@@ -9,6 +9,8 @@ import { builtInRegistry } from './registry';
 import type { RainbondTarget } from './target';
 
 export const proxySecretName = 'slipway-build-proxy';
+// Optional, because the Secret of a proxy that left the plan is deleted before the chart is upgraded.
+const valueFrom = { secretKeyRef: { name: proxySecretName, key: 'url', optional: true } };
 
 /** Rainbond calls these by their short names (`config/configs`), and its gRPC clients obey the proxy variables too. */
 const services = [
@@ -29,8 +31,6 @@ export function proxyVariables(plan: Plan): (Document & { name: string })[] {
     ...(registry.kind === 'external' ? [registry.address.replace(/:\d+$/, '')] : []),
     ...bypassEntries(proxy),
   ];
-  // Optional, because the Secret of a proxy that left the plan is deleted before the chart is upgraded.
-  const valueFrom = { secretKeyRef: { name: proxySecretName, key: 'url', optional: true } };
   return [
     { name: 'HTTP_PROXY', valueFrom },
     { name: 'HTTPS_PROXY', valueFrom },
@@ -53,6 +53,7 @@ export function builderVariables({ plan }: RainbondTarget): ComponentFields {
   const mirrors = hubMirrors(plan).map(mirrorUrl).join();
   const env = [
     ...proxyVariables(plan),
+    ...(gitIgnoresProxy(plan) ? [{ name: 'GITHUB_PROXY', valueFrom }] : []),
     ...discoveryVariables(plan),
     ...(mirrors ? [{ name: 'REGISTRY_MIRRORS', value: mirrors }] : []),
   ];

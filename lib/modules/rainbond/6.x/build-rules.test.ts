@@ -57,6 +57,14 @@ describe('plan.builds.proxy', () => {
         findings: [{ severity: 'block' as const, path: `${path}.${field}`, values: { problem } }],
       })),
       {
+        title: 'a release that clones without the proxy',
+        plan: access(proxy, release('6.9.5')),
+        findings: [
+          { severity: 'warn', path, values: { problem: 'git' } },
+          { severity: 'info', path, values: { problem: 'scope' } },
+        ],
+      },
+      {
         title: 'a valid proxy with a password',
         plan: access({ ...proxy, user: 'me', credential: 'proxy', bypass: '*.corp.example, 100.64.0.0/10' }),
         findings: [

@@ -15,6 +15,7 @@ import {
   assumedInternetAccess,
   buildProxyOf,
   downloadProxyOf,
+  gitIgnoresProxy,
   internetAccessOf,
   internetAccessPath as path,
   proxyProblem,
@@ -41,7 +42,12 @@ export const planBuildsProxy = rule('plan.builds.proxy', 'rainbond', ({ plan }) 
   const wrong = proxyProblem(proxy);
   if (wrong) return [{ severity: 'block', path: `${path}.${wrong.field}`, values: { problem: wrong.problem } }];
   const readable: Found = { severity: 'warn', path: `${path}.credential`, values: { problem: 'readable' } };
-  return [...(proxy.credential ? [readable] : []), { severity: 'info', path, values: { problem: 'scope' } }];
+  const git: Found = { severity: 'warn', path, values: { problem: 'git' } };
+  return [
+    ...(proxy.credential ? [readable] : []),
+    ...(gitIgnoresProxy(plan) ? [git] : []),
+    { severity: 'info', path, values: { problem: 'scope' } },
+  ];
 });
 
 /** Mirrors that Rainbond offers no way to use. */
