@@ -94,3 +94,12 @@ test('the registry gets the password that Rainbond really used', () => {
   expect(restored([secret, cluster], 'registry-login')[0].data).toEqual({ password: 'dXNlZA==' });
   expect(restored([], 'registry-login')).toEqual([]);
 });
+
+test('the old cluster’s build settings are not restored', () => {
+  const saved = ['rbd-dynamic-mirrors', 'slipway-builds', 'maven-settings'].map((name) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name, namespace: 'rbd-system' },
+  }));
+  expect(objectsOfStage(saved, 'definitions')).toMatchObject([{ metadata: { name: 'maven-settings' } }]);
+});

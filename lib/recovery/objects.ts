@@ -104,6 +104,8 @@ function platformStage(object: SavedObject): ObjectStage | null {
   // It names the row of this cluster in the restored database, so it replaces the install's.
   if (kind === 'ConfigMap' && metadata.name === 'slipway-rainbond-region') return 'applications';
   if (metadata.name.startsWith('slipway-') || type === 'helm.sh/release.v1') return null;
+  // The old site's mirrors. The list can be immutable, so rbd-chaos couldn't replace it.
+  if (metadata.name === 'rbd-dynamic-mirrors') return null;
   if (kind === 'Secret' || kind === 'ConfigMap') return 'definitions';
   return groupOf(object) === 'apisix.apache.org' ? 'extensions' : null;
 }
