@@ -169,7 +169,7 @@ export const runbookSchema = z.object({
   rainbond: z.object({ version: z.string(), installVersion: z.string() }).optional(),
   /** Releases of containerd and the other components in an install. Later runs keep them. */
   releases: z.record(z.string(), z.string()).optional(),
-  /** The `installFixes` of the Slipway that compiled an install. */
+  /** The `installFixes` that the cluster no longer lacks after this install. */
   fixes: z.array(z.string()).optional(),
   /** In an etcd restore: when its snapshot was taken, in milliseconds since the epoch. */
   restoresTo: z.number().optional(),

@@ -8,8 +8,8 @@ import type { FactsByHost } from '@/lib/plan/facts';
 import type { Finding } from '@/lib/plan/finding';
 import { blocking, findingsOf } from '@/lib/plan/findings';
 import { emptyBundle } from '@/lib/plan/images/bundle-index';
-import { type InstallFix, installFixes } from '@/lib/plan/releases/install-fixes';
-import { fixesOfNextInstall } from '@/lib/plan/rules/update';
+import type { InstallFix } from '@/lib/plan/releases/install-fixes';
+import { fixesAfterInstall, fixesOfNextInstall } from '@/lib/plan/rules/update';
 import type { Plan } from '@/lib/plan/schema';
 import { loadSince } from '@/lib/preflight/changes-since-report';
 import { withPreflight } from '@/lib/preflight/findings';
@@ -103,7 +103,7 @@ export async function loadReview(planId: string, unsaved?: Plan): Promise<Review
     const runbook = {
       ...compile(plan, facts, index, planId, before ?? installed),
       releases: releasesOf(plan),
-      fixes: [...installFixes],
+      fixes: fixesAfterInstall({ plan, installed, installedFixes }),
     };
     return { ...none, artifacts, runbook, sha256: runbookSha256(runbook) };
   } catch (error) {

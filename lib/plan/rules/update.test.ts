@@ -7,7 +7,7 @@ import { installFixes } from '../releases/install-fixes';
 import { samplePlan } from '../samples';
 import { type Plan, rainbondSchema } from '../schema';
 import { strictTranslator } from '../testing/texts';
-import { fixesOfNextInstall } from './update';
+import { fixesAfterInstall, fixesOfNextInstall } from './update';
 
 type Edit = (plan: Plan) => unknown;
 
@@ -68,6 +68,23 @@ describe('plan.update', () => {
     const cluster = { installed: earlier(), installedFixes: [] };
     expect(fixesOfNextInstall({ ...cluster, plan: earlier() })).not.toContain('builds');
     expect(fixesOfNextInstall({ ...cluster, plan: fixed(earlier()) })).toEqual(installFixes);
+  });
+
+  test('an install without the fields leaves their fixes on offer, except on a new cluster', () => {
+    const plan = earlier();
+    const installedFixes = fixesAfterInstall({ plan, installed: plan, installedFixes: [] });
+    expect(findingOf(plan, installedFixes)?.values).toMatchObject({ count: 2, unset: 2 });
+    expect(fixesAfterInstall({ plan: fixed(plan), installed: plan, installedFixes })).toEqual(installFixes);
+    expect(fixesAfterInstall({ plan, installed: null, installedFixes: null })).toEqual(installFixes);
+  });
+
+  test.each(['en', 'zh'] as const)('says in %s that BuildKit isn’t preloaded', (language) => {
+    const t = strictTranslator(language, textsOf(language).findings as Texts);
+    const told = [undefined, 'images', 'dockerfile', 'source'].map((preload) => {
+      const { values = {} } = findingOf(earlier(({ rainbond }) => Object.assign(rainbond, { preload }))) ?? {};
+      return t('plan.update.detail', values).includes('BuildKit');
+    });
+    expect(told).toEqual([true, true, false, false]);
   });
 
   test.each(['en', 'zh'] as const)('the review describes the effect of every fix in %s', (language) => {

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import { distributionOf, rainbondOf } from '@/lib/modules/of-plan';
 import { fix } from '../fixes/fix';
+import { preloadOf } from '../images/preloaded-images';
 import { newApplicationFailoverSeconds, supportsApplicationFailover } from '../kubernetes/failover';
 import { isClosed } from '../network/admin-networks';
 import { redirectedClassOf } from '../rainbond/application-volumes';
@@ -57,6 +58,12 @@ const lacksField = (plan: Plan, id: InstallFix): boolean => scopes[id].enable?.(
 export const fixesOfNextInstall = (cluster: Cluster): InstallFix[] =>
   missingFixes(cluster).filter((id) => !lacksField(cluster.plan, id));
 
+/** What an install records. A fix that still lacks its field stays on offer, also after an install that only adds a host. */
+export function fixesAfterInstall(cluster: Cluster): InstallFix[] {
+  const missing = missingFixes(cluster);
+  return installFixes.filter((id) => !(missing.includes(id) && lacksField(cluster.plan, id)));
+}
+
 const enableFixes = fix('enable-fixes', z.strictObject({ fixes: z.string() }), (plan, { fixes }) =>
   installFixes
     .filter((id) => fixes.split(',').includes(id) && scopes[id].affects(plan))
@@ -71,10 +78,11 @@ export const planUpdate = rule('plan.update', 'kubernetes', (context) => {
   const unset = missing.filter((id) => lacksField(context.plan, id));
   const stateOf = (id: InstallFix) => (unset.includes(id) ? 'unset' : missing.includes(id) ? 'yes' : 'no');
   const states = Object.fromEntries(installFixes.map((id) => [id.replaceAll('-', '_'), stateOf(id)]));
+  const buildkit = (preloadOf(context.plan) ?? 'images') === 'images' ? 'missing' : 'preloaded';
   return [
     {
       severity: 'warn',
-      values: { count: missing.length, unset: unset.length, ...states },
+      values: { count: missing.length, unset: unset.length, buildkit, ...states },
       fix: unset.length > 0 ? enableFixes.offer({ fixes: unset.join() }) : null,
     },
   ];
