@@ -10,11 +10,12 @@ console_closed_on() {
     address=${relay#*=}
     status=$(http_request GET "https://$domain/console/config/info" '' text/plain 0 "$(pod_field client "$1" 4):${relay%=*}" < /dev/null | http_status)
     case $address:$status in
-      # A load balancer may drop connections from its own backends.
-      *:403 | "$balancer":) echo "A pod on $1 is denied access to https://$domain/ at $address" ;;
-      *:[23]??)
+      *:403) echo "A pod on $1 is denied access to https://$domain/ at $address" ;;
+      *:2??)
         echo "a pod on $1 can open https://$domain/ at $address. Remove the addresses of load balancers and NAT gateways from the admin networks, or deny the cluster's hosts access there"
         return 1 ;;
+      # A load balancer may drop connections from its own backends, or restrict the domain with its own error or sign-in page.
+      "$balancer":*) echo "The load balancer $address returned ${status:-no response} to a pod on $1" ;;
       *) echo "https://$domain/ at $address returned ${status:-no response} to a pod on $1, expected 403"; return 1 ;;
     esac
   done

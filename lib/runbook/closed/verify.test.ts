@@ -32,14 +32,29 @@ echo ${quote(`${pem}\n${privateKey}`)} > /run/gateway.pem
 echo ${consoleClientsOf(target).join(' ')} > /run/allowed
 ip -n b address add ${target.entryAddress}/32 dev eth0
 for host in a b; do
-  on $host python3 -IS lib/runbook/closed/testing/gateway.py > /dev/null 2>&1 &
-  until [ "$(connects 127.0.0.1:9443 ip netns exec $host)" = open ]; do sleep 0.1; done
+  on $host python3 -IS lib/runbook/closed/testing/gateway.py > /dev/null &
+  wait_for_port $host 9443
   on $host iptables -t nat -A PREROUTING -p tcp -m addrtype --dst-type LOCAL --dport 443 -j DNAT --to :9443
   firewall $host load
 done
 ${change}
 on a bash -Eeuo pipefail -c ${quote(script)} 2>&1 && echo PASSED || echo FAILED`);
 }
+
+test.each([
+  ['gateway', ['403']],
+  ['balancer', ['', '302', '401', '403', '404', '503']],
+])('the HTTPS route counts as closed when a %s returns %j', (address, closed) => {
+  const passes = (status: string) => {
+    const script = `${scriptFile('lib/runbook/closed/pods-console.sh')}
+domain=console.example relays=4430=${address} balancer=balancer
+pod_field() { echo 127.0.0.1; }
+http_request() { echo 'HTTP/1.1 ${status}'; }
+console_closed_on a`;
+    return spawnSync('bash', ['-Eeuo', 'pipefail', '-c', script]).status === 0;
+  };
+  expect(['', '200', '302', '401', '403', '404', '503'].filter(passes)).toEqual(closed);
+});
 
 const withoutIpv6 = (...names: string[]) =>
   names.map((name) => `on ${name} bash -c 'echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6'`).join('\n');

@@ -81,7 +81,8 @@ function consoleRelays(plan: Plan): Relay[] {
 function pods(image: string, relays: Relay[]): string {
   const serve = (port: number, program: string) => `while :; do nc -l -p ${port} -e ${program} || sleep 1; done & `;
   const servers = {
-    client: relays.map(({ port, address }) => serve(port, `nc -w 8 ${quote(address)} 443`)).join(''),
+    // Alpine's nc keeps the client waiting when the server closes the connection.
+    client: relays.map(({ port, address }) => serve(port, `timeout 15 nc -w 8 ${quote(address)} 443`)).join(''),
     neighbour: serve(neighbourPort, 'true'),
     host: '',
   };

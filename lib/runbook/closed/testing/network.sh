@@ -9,11 +9,18 @@ mount -t tmpfs tmpfs /run
 on() { SLIPWAY_FIREWALL_STATE=/run/$1.loaded ip netns exec "$@"; }
 firewall() { on "$1" bash "$folder/$1/firewall.sh" "$2"; }
 try() { echo "$1 > $2 $(connects "$2" ip netns exec "$1")"; }
+wait_for_port() { # NAME PORT
+  local deadline=$((SECONDS + 60))
+  until [ "$(connects "127.0.0.1:$2" ip netns exec "$1")" = open ]; do
+    [ $SECONDS -lt $deadline ] || { echo "Nothing listens on port $2 of $1" >&2; exit 1; }
+    sleep 0.1
+  done
+}
 listen() {
   on "$1" python3 -ISc 'import socket, sys, time
 servers = [socket.create_server(("", int(port)), family=socket.AF_INET6, dualstack_ipv6=True, backlog=99) for port in sys.argv[1:]]
-time.sleep(300)' "${@:2}" > /dev/null 2>&1 &
-  until [ "$(connects "127.0.0.1:${*: -1}" ip netns exec "$1")" = open ]; do sleep 0.1; done
+time.sleep(300)' "${@:2}" > /dev/null &
+  wait_for_port "$1" "${*: -1}"
 }
 machine() { ip netns add "$1"; ip -n "$1" link set lo up; }
 ip link add switch up type bridge
