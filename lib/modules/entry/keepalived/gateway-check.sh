@@ -9,6 +9,8 @@
 : "${patience?seconds that a slow gateway has to respond}"
 : "${idle?URL that decides while no gateway runs; or empty}"
 : "${api_port?port of the API servers if they share the virtual IP; or empty}"
+: "${vip?the virtual IP}"
+: "${takeover_checks?number of checks that outlast a normal takeover}"
 
 request() { curl -sk --noproxy '*' -o /dev/null -m "$@"; }
 # SECONDS URL. Prints 5: current routes; 4: stale routes; 3: no check route; 2: server error; 1: no response; 0: connection refused.
@@ -24,9 +26,28 @@ rank() {
     *) echo 1 ;;
   esac
 }
-api_ready() { # URL of the gateway on that host
+api() { # URL of the gateway on that host, then -f to require readiness
   local address=${1#*//}
-  request 1 -f "https://${address%%[:/]*}:$api_port/readyz"
+  request 1 "${@:2}" "https://${address%%[:/]*}:$api_port/readyz"
+}
+# A peer that fails the API check can't take a shared virtual IP. An unready API server passes that check while none is ready.
+can_hold() { [ -z "$api_port" ] || api "$1" -f || { [ $? = 22 ] && ! api "$own" -f; }; }
+
+# Keepalived may be stopped on the better host. Succeeds once the virtual IP has stayed unassigned, and from then on until another host
+# has it. The file has one character for each consecutive check that found it unassigned.
+record=${TMPDIR:-/tmp}/slipway-vip-unassigned
+unassigned=''
+if [[ -f $record && -O $record ]]; then
+  unassigned=$(< "$record")
+  rm -f "$record"
+fi
+last_resort() {
+  case $(LC_ALL=C request 1 -v -w 'from %{local_ip};' ${route:+-H "Host: $route"} "http://$vip/" 2>&1) in
+    *"from $vip;"*) ;;
+    *'> GET '* | *'Connection refused'*) return 1 ;;
+    *) unassigned+=. ;;
+  esac
+  (set -C && echo "${unassigned:0:takeover_checks}" > "$record") && ((${#unassigned} >= takeover_checks))
 }
 
 while state=$(rank $((patience - SECONDS > 1 ? patience - SECONDS : 1)) "$own"); [[ $state == [12] ]] && ((SECONDS + 1 < patience)); do
@@ -35,9 +56,10 @@ done
 [ "$state" != 5 ] || exit 0
 for peer in $peers; do
   other=$(rank 1 "$peer")
-  ((other > state && other > 1)) || continue
-  # A peer that fails the API check can't take a shared virtual IP.
-  if [ -z "$api_port" ] || api_ready "$peer" || ! api_ready "$own"; then exit 1; fi
+  if ((other > state && other > 1)) && can_hold "$peer"; then
+    ((state >= 3)) && last_resort
+    exit
+  fi
 done
 [[ $state == 0 && -n $idle ]] || exit 0
 request "$patience" -f "$idle"

@@ -31,6 +31,7 @@ function passes(own: string, peers: string[], idle = 'ready') {
   const script = scriptFile('lib/modules/entry/keepalived/gateway-check.sh', {
     ...{ own: url(own), peers: peers.map(url).join(' '), idle: url(idle) },
     ...{ route, current, stale, patience: own === 'slow' ? 20 : 2, api_port: '' },
+    ...{ vip: `127.0.0.1:${ports[0]}`, takeover_checks: 1 },
   });
   return new Promise((done) => execFile('bash', ['-c', script], (error) => done(error === null)));
 }

@@ -115,12 +115,14 @@ describe('the check of a gateway', () => {
   afterAll(() => rmSync(folder, { recursive: true }));
   // a curl that answers what the test says of each address
   const run = (golden: string, codes: Record<string, string>) => {
-    const cases = Object.entries(codes).map(([url, code]) => `${url}) code=${code} ;;`);
-    const curl = `#!/bin/sh\nfor url; do :; done\ncode=000\ncase $url in ${cases.join(' ')} esac\nprintf %s "$code"\n[ "$code" != 000 ] || exit 7\n`;
+    const cases = Object.entries(codes).map(([url, code]) => `${url}) code='${code}' ;;`);
+    const curl = `#!/bin/sh\nfor url; do :; done\ncode=000\ncase $url in ${cases.join(' ')} esac\nprintf %s "$code"\n[ "$code" != 000 ] || exit 7\ncase "$code $*" in 5*' -f '*) exit 22 ;; esac\n`;
     writeFileSync(join(folder, 'curl'), curl, { mode: 0o755 });
     const script = join(folder, 'check.sh');
     writeFileSync(script, fileOf(golden, 'node-2', 'check-gateway.sh'));
-    return spawnSync('bash', [script], { env: { ...process.env, PATH: `${folder}:${process.env.PATH}` } }).status;
+    return spawnSync('bash', [script], {
+      env: { ...process.env, TMPDIR: folder, PATH: `${folder}:${process.env.PATH}` },
+    }).status;
   };
   const own = 'http://10.0.0.12/node-2';
   const peer = 'http://10.0.0.13/node-3';
@@ -134,13 +136,33 @@ describe('the check of a gateway', () => {
     expect(run('shared-vip', codes)).toBe(0);
     expect(run('shared-vip', { ...codes, 'https://10.0.0.13:6443/readyz': '200' })).toBe(1);
   });
+  test('while no API server is ready, a shared virtual IP moves only to a host whose API server responds', () => {
+    const codes = { 'http://10.0.0.13/': '404' };
+    expect(run('shared-vip', codes)).toBe(0);
+    expect(run('shared-vip', { ...codes, 'https://10.0.0.13:6443/readyz': '500' })).toBe(1);
+  });
+  test.each([
+    ['responds', '> GET / HTTP/1.1'],
+    ['refuses connections', 'Connection refused'],
+  ])('a stale gateway takes an unassigned virtual IP, and keeps it until another holder %s', (_title, elsewhere) => {
+    const checks = (count: number, atVip: string, status = '409') =>
+      Array.from({ length: count }, () =>
+        run('rainbond-6', { [own]: status, [peer]: '204', 'http://10.0.0.101/': atVip }),
+      ).join('');
+    const here = '> GET / HTTP/1.1 from 10.0.0.101;';
+    expect(checks(1, here, '204')).toBe('0');
+    expect(checks(5, here)).toBe('11111');
+    expect(checks(5, '000')).toBe('11100');
+    expect(checks(2, here)).toBe('00');
+    expect(checks(1, elsewhere)).toBe('1');
+    expect(checks(4, '000')).toBe('1110');
+  });
   test('without the check route, any response is better than a server error', () => {
     expect(run('rainbond-6', { [own]: '404', [peer]: '404' })).toBe(0);
     expect(run('rainbond-6', { [own]: '502', [peer]: '404', [proxy]: '200' })).toBe(1);
   });
   test('one that is silent while another answers gives the address away', () => {
     expect(run('rainbond-6', { [peer]: '404', [proxy]: '200' })).toBe(1);
-    expect(run('shared-vip', { 'http://10.0.0.13/': '404' })).toBe(1);
   });
   test('before any gateway runs, kube-proxy stands in; with the API on it, the API alone decides', () => {
     expect(run('rainbond-6', { [proxy]: '200' })).toBe(0);

@@ -9,7 +9,7 @@ import { scriptFile } from '@/lib/text/script-file';
 import type { EntryContext } from '../../module';
 import { onExistingCluster, rainbondOf } from '../../of-plan';
 import type { Vip } from './schema';
-import { apiCheck, patientCheck } from './vrrp';
+import { apiCheck, patientCheck, takeoverSeconds } from './vrrp';
 
 const configPath = '/etc/keepalived/keepalived.conf';
 const checkPath = '/etc/keepalived/check-api.sh';
@@ -77,11 +77,11 @@ function apiCheckOf({ plan, vipHolders }: EntryContext, host: Target): string {
   });
 }
 
-function gatewayCheckOf({ plan, gateways, vip }: EntryContext, host: Target): string {
+function gatewayCheckOf({ plan, gateways }: EntryContext, host: Target, { vip, checks }: VrrpInstance): string {
   const { apisix, gatewayHealth = 'http://localhost/' } = rainbondOf(plan);
   // A host uses the same URL for itself as its peers do. If they disagreed about its state, all could release the address.
   const urlOf = ({ address, name }: Target) => `http://${address}/${apisix ? name : ''}`;
-  const shared = vip && plan.entry.api.kind === 'application-entry';
+  const shared = checks.includes('api');
   return checkScript('gateway-check', {
     own: apisix ? urlOf(host) : gatewayHealth,
     peers: gateways
@@ -95,6 +95,9 @@ function gatewayCheckOf({ plan, gateways, vip }: EntryContext, host: Target): st
     // An existing cluster may have no kube-proxy.
     idle: shared || onExistingCluster(plan) ? '' : 'http://localhost:10256/healthz',
     api_port: shared ? 6443 : '',
+    vip: vip.address,
+    // Checks are 2 s apart.
+    takeover_checks: Math.ceil(takeoverSeconds(vip).to / 2) + 3,
   });
 }
 
@@ -182,10 +185,11 @@ export function keepalived(context: EntryContext, host: Target): Step {
   const first = host.name === context.first.name && vip !== null;
   const secret = instances.some((instance) => instance.vip.vrrpVersion === 2);
   const checks = instances.flatMap((instance) => instance.checks);
+  const ofGateway = instances.find((instance) => instance.checks.includes('gateway'));
   const files = [
     file(configPath, secret ? '0600' : '0644', keepalivedConfig(instances, host, context.plan.kubernetes.fastFailover)),
     ...(checks.includes('api') ? [file(checkPath, '0755', apiCheckOf(context, host))] : []),
-    ...(checks.includes('gateway') ? [file(gatewayCheckPath, '0755', gatewayCheckOf(context, host))] : []),
+    ...(ofGateway ? [file(gatewayCheckPath, '0755', gatewayCheckOf(context, host, ofGateway))] : []),
   ];
   const running = `running() { systemctl is-active --quiet keepalived || { echo 'keepalived is not active'; return 1; }; }`;
   // while the address moves from hand to Keepalived no host has it, and a question asked then would hang for its full 3 s
