@@ -6,7 +6,7 @@ import { namespace } from './names';
  * stale if its controller is stopped or younger than this worker. Both start times come from /proc, so setting the clock moves them together.
  * A slow controller keeps the last result. The cache limits the load that clients can put on the controller.
  */
-const refuseWhenStale = `local checked, stale = 0, false
+const refuseWhenStale = (controllerPort: number) => `local checked, stale = 0, false
 local function read(path)
   local file = assert(io.open(path))
   local text = file:read("*a")
@@ -16,7 +16,7 @@ end
 local function is_stale()
   local client = require("resty.http").new()
   client:set_timeout(500)
-  local response, err = client:request_uri("http://127.0.0.1:7080/metrics", {keepalive = false})
+  local response, err = client:request_uri("http://127.0.0.1:${controllerPort}/metrics", {keepalive = false})
   if not response then return stale or err == "connection refused" end
   local controller = tonumber(response.body:match("\\nprocess_start_time_seconds (%S+)") or 0)
   local ticks = read("/proc/self/stat"):match(".*%)" .. (" %S+"):rep(19) .. " (%d+)")
@@ -93,7 +93,7 @@ const registryObjects = [
 ];
 
 /** What Slipway adds to the gateway's routes. The operator reverts edits to its own objects, so these are all separate ones. */
-export const gatewayObjects = (has: { console: boolean; registry: boolean }) => [
+export const gatewayObjects = (has: { console: boolean; registry: boolean }, controllerPort: number) => [
   // A route needs a backend, even if it never uses it. The selector matches no pod.
   {
     apiVersion: 'v1',
@@ -109,7 +109,11 @@ export const gatewayObjects = (has: { console: boolean; registry: boolean }) => 
   }),
   onCheckHost(checkRoute.name, '/*', 1, [
     // Runs before fault-injection, whose priority is 11000.
-    plugin('serverless-pre-function', { _meta: { priority: 11001 }, phase: 'rewrite', functions: [refuseWhenStale] }),
+    plugin('serverless-pre-function', {
+      _meta: { priority: 11001 },
+      phase: 'rewrite',
+      functions: [refuseWhenStale(controllerPort)],
+    }),
     respond(checkRoute.current),
   ]),
 ];

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { scriptFile } from '@/lib/text/script-file';
 import { goldenRunbook } from '../testing';
+import { rainbondGateways } from './gateway-routes';
+import { planWith, targetOf } from './testing';
 
 /** Each gateway is a file with its status code, and `old` if its configuration is outdated. A restart repairs it unless it is `stuck`. */
 function restart(gateways: Record<string, string>, { drainSeconds = 12, drained = '' } = {}) {
@@ -72,4 +74,15 @@ test('gateways restart after Keepalived has its check, and before the entry is t
   const stepOf = (name: string) => goldenRunbook('rainbond-6').steps.find(({ action }) => action === name);
   expect(stepOf('rainbond-gateways')?.needs).toContain('verify-application-entry/node-1');
   expect(stepOf('rainbond-entry-ports')?.needs).toContain('rainbond-gateways/node-1');
+});
+
+test.each([
+  ['6.1.1', 8080],
+  ['6.1.2', 7080],
+])('the check route finds the controller of Rainbond %s on port %i', (version, port) => {
+  const plan = planWith();
+  Object.assign(plan.rainbond, { kind: '6.x', version: '6.9.3', installVersion: `v${version}-release` });
+  expect(rainbondGateways(targetOf(plan), [])?.files.map(({ content }) => content)).toContainEqual(
+    expect.stringContaining(`127.0.0.1:${port}/metrics`),
+  );
 });

@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import { isVirtual } from '@/lib/modules/entry/of-plan';
 import { rainbondOf } from '@/lib/modules/of-plan';
+import { rainbondBefore } from '@/lib/plan/rainbond/console-setup';
 import { checkRoute } from '@/lib/plan/rainbond/gateway';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Step } from '../runbook';
@@ -22,7 +23,11 @@ export function rainbondGateways(target: RainbondTarget, needs: string[]): Step 
   const { plan, rainbond, nodes } = target;
   if (!rainbondOf(plan).apisix) return null;
   const gateways = nodes.filter(({ gateway }) => gateway);
-  const objects = gatewayObjects({ console: rainbond.console, registry: plan.registry.kind === 'built-in' });
+  const controllerPort = rainbondBefore(plan, '6.1.2') ? 8080 : 7080;
+  const objects = gatewayObjects(
+    { console: rainbond.console, registry: plan.registry.kind === 'built-in' },
+    controllerPort,
+  );
   const text = objects.map((each) => stringify(each, { lineWidth: 0 })).join('---\n');
   const manifest = file(`/run/slipway/${action}/objects.yaml`, '0600', text);
   const applied = `${label}=${sha256(text).slice(0, 16)}`;
