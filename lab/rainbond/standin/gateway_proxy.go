@@ -79,7 +79,11 @@ func (g *gateway) proxy(w http.ResponseWriter, r *http.Request, to *route) {
 	}
 	idempotent := !slices.Contains([]string{"POST", "PATCH", "LOCK"}, r.Method)
 	proxy := httputil.ReverseProxy{
-		Rewrite: (*httputil.ProxyRequest).SetXForwarded,
+		Rewrite: func(request *httputil.ProxyRequest) {
+			request.SetXForwarded()
+			// nginx passes the query unchanged, while Go may turn "?7" into "?7=".
+			request.Out.URL.RawQuery = request.In.URL.RawQuery
+		},
 		Transport: roundTripper(func(out *http.Request) (response *http.Response, err error) {
 			g.try(to.upstream, withoutPort(r.Host), func(node string) bool {
 				var sent bool
