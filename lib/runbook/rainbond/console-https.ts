@@ -124,6 +124,8 @@ case $(openssl x509 -noout -checkhost ${tls.domain} -in ${certificate.path} || t
   *) echo "The plan's certificate isn't valid for ${tls.domain}. Choose another certificate or domain in the plan" >&2; exit 1 ;;
 esac
 kubectl apply --server-side --force-conflicts -f ${manifest.path}
+# The gateway's controller compares resource versions as text, and ignores the first update after they gain a digit.
+kubectl -n ${namespace} annotate --overwrite secret ${name} slipway.io/applied="$(date +%s)" >/dev/null
 wait_for 120 "the Rainbond console over HTTPS" served_over_https
 kubectl -n ${namespace} annotate --overwrite secret ${name} slipway.io/input=${input} >/dev/null`,
     verify: `${functions}
