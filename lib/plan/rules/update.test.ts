@@ -5,7 +5,7 @@ import { findingsOf } from '../findings';
 import { applyFix } from '../fixes/apply-fix';
 import { installFixes } from '../releases/install-fixes';
 import { samplePlan } from '../samples';
-import { type Plan, rainbondSchema } from '../schema';
+import { type Plan, planSchema, rainbondSchema } from '../schema';
 import { strictTranslator } from '../testing/texts';
 import { fixesAfterInstall, fixesOfNextInstall } from './update';
 
@@ -101,6 +101,20 @@ describe('enable-fixes', () => {
     ]);
     expect(findingOf(plan, [], earlier())).toMatchObject({ values: { unset: 0 } });
     expect(findingOf(plan, [], earlier())).not.toHaveProperty('fix');
+  });
+
+  test.each([
+    ['online', {}, 'dockerfile'],
+    ['online', { imageRepository: 'harbor.example/rainbond' }, 'images'],
+    ['online', { preload: 'source' }, 'source'],
+    ['bundle', {}, 'images'],
+  ])('with %s artifacts and %j, preloads %s', (kind, more, preload) => {
+    const plan = earlier((each) => {
+      each.artifacts = planSchema.shape.artifacts.parse({ kind });
+      Object.assign(each.rainbond, { preload: 'images' }, more);
+    });
+    expect(fixed(plan).rainbond).toMatchObject({ preload });
+    expect(findingOf(plan)?.values.buildkit).toBe(preload === 'images' ? 'missing' : 'preloaded');
   });
 
   test('keeps a value that the user chose', () => {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { hasOwnMysql } from '@/lib/modules/database/in-cluster';
 import { distributionOf, rainbondOf } from '@/lib/modules/of-plan';
+import { rainbondImageRepository } from '@/lib/modules/rainbond/common';
 import { fix } from '../fixes/fix';
 import { preloadOf } from '../images/preloaded-images';
 import { newApplicationFailoverSeconds, supportsApplicationFailover } from '../kubernetes/failover';
@@ -17,6 +18,13 @@ type Scope = {
   /** For a fix that needs a plan field: sets it, and returns false if it was set already. */
   enable?: (plan: Plan) => boolean;
 };
+
+/** A bundle or a private repository may lack the image, and that must not delay the other fixes. */
+const canAddBuildKit = (plan: Plan): boolean =>
+  preloadOf(plan) === 'images' &&
+  plan.artifacts.kind === 'online' &&
+  'imageRepository' in plan.rainbond &&
+  plan.rainbond.imageRepository === rainbondImageRepository;
 
 const scopes: Record<InstallFix, Scope> = {
   'ipv6-isolation': { affects: isClosed },
@@ -36,10 +44,10 @@ const scopes: Record<InstallFix, Scope> = {
   builds: {
     affects: ({ rainbond }) =>
       rainbondSchema.options.some(({ shape }) => shape.kind.value === rainbond.kind && 'internetAccess' in shape),
-    // `preload` stays: the site's bundle or mirrors may lack more images, and that must not delay the other fixes.
     enable: (plan) => {
       if (internetAccessOf(plan)) return false;
       Object.assign(plan.rainbond, { internetAccess: assumedInternetAccess(plan) });
+      if (canAddBuildKit(plan)) Object.assign(plan.rainbond, { preload: 'dockerfile' });
       return true;
     },
   },
@@ -78,7 +86,8 @@ export const planUpdate = rule('plan.update', 'kubernetes', (context) => {
   const unset = missing.filter((id) => lacksField(context.plan, id));
   const stateOf = (id: InstallFix) => (unset.includes(id) ? 'unset' : missing.includes(id) ? 'yes' : 'no');
   const states = Object.fromEntries(installFixes.map((id) => [id.replaceAll('-', '_'), stateOf(id)]));
-  const buildkit = (preloadOf(context.plan) ?? 'images') === 'images' ? 'missing' : 'preloaded';
+  const added = unset.includes('builds') && canAddBuildKit(context.plan);
+  const buildkit = !added && (preloadOf(context.plan) ?? 'images') === 'images' ? 'missing' : 'preloaded';
   return [
     {
       severity: 'warn',
