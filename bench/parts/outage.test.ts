@@ -20,7 +20,7 @@ test('what never answered again has no end', () => {
 });
 
 test('bad answers long before the failure are not its own', () => {
-  expect(outageMs([sample(100, false), sample(2900, true), sample(3100, true)], 3000)).toBe(0);
+  expect(outageMs([sample(100, false), sample(5900, true), sample(6100, true)], 6000)).toBe(0);
 });
 
 test('polling tells another application’s answer, and no answer, from the right one', async () => {

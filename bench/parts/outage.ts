@@ -13,8 +13,8 @@ export type Polled = {
 /** One request: when it was sent and answered or given up, ms since the epoch, and whether the answer was good. */
 export type Sample = { sent: number; ended: number; good: boolean };
 
-/** How long a request may take: as a person with a browser that gives up. */
-const usualTimeoutMs = 2_000;
+/** Longer than the gateway waits for a dead pod, so that a request that it retries doesn't count as failed. */
+const usualTimeoutMs = 5_000;
 
 /** Each request on a connection of its own: one that is kept would go on to a host that others can't reach any more. */
 function ask({ url, host, good, timeoutMs = usualTimeoutMs }: Polled): Promise<Sample> {
