@@ -58,7 +58,9 @@ test('the stand-in’s console answers as the real one did', async () => {
   }
 });
 
-test('the stand-in’s Go tests pass: recorded objects, the gateway, the queue and the hosts job', { timeout: 300_000 }, () => {
+test('the stand-in’s Go tests pass: recorded objects, the gateway, the queue and the hosts job', {
+  timeout: 300_000,
+}, () => {
   // The flags of lab/parts/rainbond.sh, whose build has compiled the standard library.
   const env = { ...process.env, CGO_ENABLED: '0', GOFLAGS: '-buildvcs=false -trimpath', GOTOOLCHAIN: 'local' };
   const args = ['test', '-vet=off', '-count=1', '-gcflags=all=-l -dwarf=false'];

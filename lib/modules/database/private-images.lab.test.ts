@@ -6,11 +6,11 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { labBundle, labWanted } from '@/lib/hosts/testing/lab-target';
 import { databaseSchema } from '@/lib/plan/schema';
+import { startContainerd } from '@/lib/runbook/kubernetes/testing/containerd';
 import { step } from '@/lib/runbook/step';
 import { goldenInput } from '@/lib/runbook/testing';
 import { publicImages } from './in-cluster';
 import { mysqlImagesOf, withPrivateImages } from './private-images';
-import { startContainerd } from './testing/containerd';
 
 const plan = { ...goldenInput('rainbond-6').plan, database: databaseSchema.parse({ kind: 'mysql-group' }) };
 const copies = mysqlImagesOf(plan);
