@@ -26,7 +26,9 @@ export function FirstImageSteps({ image }: { image: FirstImage }) {
         </li>
         <li>
           {t('push')}
-          <CommandBox commands={image.push} />
+          {image.push.map((command) => (
+            <CommandBox key={command} commands={[command]} />
+          ))}
         </li>
         <li>{t('deploy', { name: image.name })}</li>
       </ol>
