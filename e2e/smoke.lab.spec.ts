@@ -226,7 +226,7 @@ test('platform images are pinned on every host', () => expectPinnedImages(nodes)
 
 test('strangers and pods reach the public ports and no private one', () => expectClosed(facts, applicationVip(facts)));
 
-installTest('the console’s HTTPS route admits an admin network and no pod', () => expectConsoleHttps(page, facts));
+test('the console’s HTTPS route admits an admin network and no pod', () => expectConsoleHttps(page, facts));
 
 test('Secrets are encrypted in etcd, and audited without their values', () => expectEncryptionAndAudit(nodes));
 

@@ -16,7 +16,7 @@ export async function expectConsoleHttps(page: Page, facts: LabFacts): Promise<v
   const { pem, privateKey } = testCertificate({ commonName: domain, names: [domain] });
   const created = await page.request.post(`${origin}/api/v1/credentials`, {
     headers: { origin },
-    data: { name: 'console', secret: { kind: 'server-certificate', certificate: pem, privateKey } },
+    data: { name: `console-${Date.now()}`, secret: { kind: 'server-certificate', certificate: pem, privateKey } },
   });
   await expect(created).toBeOK();
   const consoleTls = { domain, credential: (await created.json()).id };

@@ -3,8 +3,9 @@ import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 /** Certificates for tests, made on the spot: none in the repository ends, and no program has to be there. X.690 DER. */
 function der(tag: number, ...parts: (Buffer | string)[]): Buffer {
   const body = Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part, 'hex') : part)));
-  const short = body.length < 0x80;
-  const length = short ? Buffer.from([body.length]) : Buffer.from([0x82, body.length >> 8, body.length & 0xff]);
+  // Go rejects a length that isn't in its shortest form.
+  const prefix = body.length < 0x80 ? [] : body.length < 0x100 ? [0x81] : [0x82, body.length >> 8];
+  const length = Buffer.from([...prefix, body.length & 0xff]);
   return Buffer.concat([Buffer.from([tag]), length, body]);
 }
 const oid = (hex: string) => der(0x06, hex);
