@@ -50,7 +50,7 @@ export function InternetAccessFields({ onChange }: InternetAccessFieldsProps) {
         )}
       </Field>
       {access?.kind === 'proxy' && (
-        <TwoFields>
+        <>
           <PlanField
             mono
             path={`${internetAccessPath}.url`}
@@ -69,22 +69,24 @@ export function InternetAccessFields({ onChange }: InternetAccessFieldsProps) {
             value={access.bypass}
             onChange={(bypass) => onChange({ ...access, bypass: bypass.trim() }, 'internetAccess.bypass')}
           />
-          <PlanField
-            mono
-            path={`${internetAccessPath}.user`}
-            label={t('user')}
-            aside={t('optional')}
-            value={access.user}
-            onChange={(user) => onChange({ ...access, user: user.trim() }, 'internetAccess.user')}
-          />
-          <CredentialSelect
-            place="proxy"
-            path={`${internetAccessPath}.credential`}
-            label={t('credential')}
-            value={access.credential}
-            onChange={(credential) => onChange({ ...access, credential }, '')}
-          />
-        </TwoFields>
+          <TwoFields>
+            <PlanField
+              mono
+              path={`${internetAccessPath}.user`}
+              label={t('user')}
+              aside={t('optional')}
+              value={access.user}
+              onChange={(user) => onChange({ ...access, user: user.trim() }, 'internetAccess.user')}
+            />
+            <CredentialSelect
+              place="proxy"
+              path={`${internetAccessPath}.credential`}
+              label={t('credential')}
+              value={access.credential}
+              onChange={(credential) => onChange({ ...access, credential }, '')}
+            />
+          </TwoFields>
+        </>
       )}
     </>
   );
