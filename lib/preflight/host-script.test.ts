@@ -67,7 +67,7 @@ test('returns each check’s stdout, stderr and exit status unchanged', async ()
 test.each([
   ['exits', 'exit 7', 7],
   ['turns on set -e and fails', 'set -e; false; echo never', 1],
-  ['has an unset variable under set -u', 'set -u; echo "$nowhere"', 127],
+  ['has an unset variable under set -u', 'set -u; echo "$nowhere"', 1],
   ['leaves a quote open', 'echo "open', 1],
   ['crashes', 'kill -SEGV $BASHPID', 139],
   ['kills itself', 'kill -KILL $BASHPID', 137],
@@ -142,6 +142,19 @@ test('truncates excessive output and flags it', async () => {
   expect(of(1).stdout).toHaveLength(maxCheckOutputBytes);
   expect(of(2)).toMatchObject({ truncated: true });
   expect(of(2).stderr).toHaveLength(maxCheckOutputBytes);
+});
+
+test('checks see the environment and the readings, but no variable or argument of the calling scripts', async () => {
+  const { of } = await inBash(
+    [part('echo "$#$line$file$out$slot$tool$now $https_proxy"; [ -n "$processes" ]', { tools: ['bash'] })],
+    (text) => `line=facts; export https_proxy=kept\n${text}`,
+  );
+  expect(of(0)).toMatchObject({ stdout: '0 kept\n', exitCode: 0 });
+});
+
+test('a check can wait for its own jobs and clean up in an exit trap', async () => {
+  const { of } = await inBash([part('sleep 1'), part("trap 'echo cleaned' EXIT; echo job & wait; sh -c 'exit 3'")]);
+  expect(of(1)).toMatchObject({ stdout: 'job\ncleaned\n', stderr: '', exitCode: 3 });
 });
 
 test('checks get an empty stdin', async () => {

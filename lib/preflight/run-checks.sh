@@ -1,7 +1,7 @@
 #!/bin/bash
-# All checks of one host (bash 4.2 and later). Each is a bash of its own under timeout(1), four at a time, and knows what was read of the host
-# before (lib/hosts/readings.sh). It answers when it is over: only this script writes to stdout, and by length, so that what a check prints
-# can't be taken for another one's answer. Its files are deleted while they are open: nothing stays, however this ends.
+# Runs all checks of one host (bash 4.3 and later), four at a time, with the readings that are already cached (lib/hosts/readings.sh). Each runs
+# in a subshell with its own process group: starting timeout(1) and another bash would cost more than most checks. Only this script writes to
+# stdout, with length prefixes, so that a check's output can't be mistaken for another's. Files are deleted while open, so none is ever left.
 : "${nonce?begins each line that no check has written}"
 : "${most?bytes of each stream that are told}"
 . lib/hosts/readings.sh
@@ -18,18 +18,21 @@ for place in /run /dev/shm /tmp /var/tmp ''; do
 done
 # what several of them ask for
 see_processes; see_filesystems; see_virtualization
-exec {known}> "$file"
-{ declare -f; declare -p "${readings[@]}"; } >&"$known"
-outs=() errs=()
+outs=() errs=() ends=()
 for slot in {0..3}; do
-  exec {out}> "$file.$slot.out" {err}> "$file.$slot.err"
-  outs+=("/proc/self/fd/$out") errs+=("/proc/self/fd/$err")
+  exec {out}> "$file.$slot.out" {err}> "$file.$slot.err" {end}<> <(:)
+  outs+=("/proc/self/fd/$out") errs+=("/proc/self/fd/$err") ends+=("$end")
 done
 rm -f "$file" "$file".*
 # pipes as counters: a process that reads a byte has a free pair of files, or the word
 exec {free}<> <(:) {word}<> <(:)
 printf 0123 >&"$free"
 printf . >&"$word"
+
+# Checks see the environment and the readings, but no other variable of this script or of facts.sh.
+hidden=(hidden shared name tool began now)
+shared=" ${readings[*]} known_units unit_places $(compgen -e) "
+for name in $(compgen -v -X '[!a-z]*'); do [[ $shared == *[[:space:]]"$name"[[:space:]]* ]] || hidden+=("$name"); done
 
 # milliseconds
 see_now() { IFS=' ' read -r now _ < /proc/uptime; now=$((10#${now/./} * 10)); }
@@ -43,20 +46,25 @@ tell() {
   printf . >&"$word"
 }
 
-# SLOT NUMBER SECONDS SCRIPT
+# SLOT NUMBER SECONDS SCRIPT. Runs in a subshell.
 answer() {
-  local out=${outs[$1]} err=${errs[$1]} said complained status began now flags=
+  out=${outs[$1]} err=${errs[$1]} end=${ends[$1]}
   see_now; began=$now
   trap 'kill -KILL -- "-$!"; exit' TERM
   # a flood ends here and not in the host's memory; package managers write caches of tens of MiB
   ulimit -S -c 0 -f 65536
-  timeout -s KILL "$3" bash --norc --noprofile -c ". /proc/self/fd/$known
-$4" < /dev/null > "$out" 2> "$err" &
-  wait $!; status=$?
-  # what it has left in the background
+  set -m
+  {
+    set +m
+    (unset -v "${hidden[@]}"; eval "set --; $4") < /dev/null > "$out" 2> "$err"
+    echo "$2 $?" >&"$end"
+  } &
+  # The slot's previous check may have reported just after its deadline.
+  number='' flags=
+  while [ "$number" != "$2" ]; do IFS=' ' read -r -t "$3" -u "$end" number status || number=$2 status=137 flags=d; done
+  # Also ends what the check left in the background.
   kill -KILL -- "-$!"
   see_now
-  if [ $status = 137 ] && [ $((now - began)) -ge $(($3 * 1000)) ]; then flags=d; fi
   IFS= read -r -N $((most + 1)) said < "$out"
   IFS= read -r -N $((most + 1)) complained < "$err"
   if [ ${#said} -gt $most ] || [ ${#complained} -gt $most ]; then flags+=c; fi
@@ -67,7 +75,6 @@ $4" < /dev/null > "$out" 2> "$err" &
 
 # NUMBER SECONDS TOOLS SCRIPT: begins it as soon as there is room
 check() {
-  local tool slot
   for tool in $3; do
     type -P "$tool" > /dev/null || { tell "slipway $nonce tool $1 $tool"$'\n'; return; }
   done
