@@ -70,7 +70,9 @@ async function bySlipway(settings: string): Promise<number> {
   let running: RunningConsole | undefined;
   try {
     running = await startConsole();
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+    // Without a GPU, animations take one of the cores that the hosts share. A user's browser runs on another machine.
+    const viewport = { width: 1440, height: 900 };
+    const page = await browser.newPage({ viewport, locale: 'en-US', reducedMotion: 'reduce' });
     await createOwner(page, running.ownerLink);
     await planForLab(page, facts);
     await review(page);

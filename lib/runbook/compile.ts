@@ -69,7 +69,7 @@ function clusterSteps(
     verifyNetwork(context, network.probeImage),
     ...failoverPolicy(context),
     ...applicationFailover(context),
-    ...spreadDns(context),
+    ...spreadDns(context, before === null),
     ...metricsServer(context),
     ...entries.flatMap((entry) => entry.verify(context, [stepId('verify-nodes', context.first)])),
   ];

@@ -17,11 +17,17 @@ dns_spread() { # a single pod, or a single node that isn't cordoned, is the owne
   open=$(kubectl get nodes --field-selector spec.unschedulable=false -o name) || return 1
   [[ $open != *$'\n'* ]] || { echo "CoreDNS is Ready on one node at most: ${pods//$'\n'/, }"; return 1; }
 }
+second_node() {
+  local nodes
+  nodes=$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.taints[*].key}{"\n"}{end}') || return 1
+  [ "$(grep -vc ' node\.kubernetes\.io/not-ready' <<< "$nodes")" -gt 1 ] || { echo 'only one node is Ready'; return 1; }
+}
 spread_dns() { # kubeadm's anti-affinity sends the new pod elsewhere
   local pods
   for _ in 1 2 3; do
     wait_for 150 'CoreDNS' dns_ready
     ! dns_spread || return 0
+    wait_for 300 'a second node' second_node
     pods=$(dns_pods)
     kubectl -n kube-system delete pod "${pods%% *}" --ignore-not-found --wait=false
     sleep 1
