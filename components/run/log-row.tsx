@@ -1,7 +1,7 @@
 'use client';
 import { memo } from 'react';
-import { clockTime } from '@/components/run/clock-time';
 import { markedParts } from '@/components/run/marked-parts';
+import { clockTime } from '@/components/ui/clock-time';
 import type { LogStore } from '@/lib/realtime/log-store';
 import { fetchPhase } from '@/lib/runbook/console-steps';
 import type { AttemptState } from '@/lib/runs/view';
