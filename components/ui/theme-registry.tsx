@@ -44,7 +44,8 @@ const styles = {
   ':focus-visible': { outline: '2px solid var(--acc)', outlineOffset: 2 },
   'code, kbd, samp, pre': { fontFamily: 'var(--mono)', fontFeatureSettings: '"zero","calt" 0' },
   '@keyframes slipway-arc': { to: { transform: 'rotate(360deg)' } },
-  '.slipway-arc': { transformOrigin: '8px 8px', animation: 'slipway-arc 1s linear infinite' },
+  // Few frames: without a GPU, as on a remote desktop, each one is painted by the CPU.
+  '.slipway-arc': { transformOrigin: '8px 8px', animation: 'slipway-arc 1s steps(12) infinite' },
   '.visually-hidden': {
     position: 'absolute',
     width: 1,
