@@ -1,12 +1,10 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { createTranslator } from 'next-intl';
-import { readMessages } from '@/lib/i18n/messages';
 import { reduceBufferGc } from '@/lib/reduce-buffer-gc';
-import { type Command, type CommandContext, exitCodes, type Translate, UnreadableError } from './command';
+import { type Command, exitCodes, type Translate, UnreadableError } from './command';
 import { languageOf } from './language';
-import { confirm, interruptSignal, promptHidden, terminalScreen } from './terminal';
+import { processContext } from './process-context';
 
 /** Splits the arguments into the name of a file in `commands/` and the remaining arguments. */
 function commandOf(words: string[]): { name: string; rest: string[] } | null {
@@ -24,24 +22,8 @@ async function main(words: string[]): Promise<number> {
   const after = words.indexOf('--lang');
   const wanted = asked ?? (after < 0 ? undefined : words[after + 1]);
   const language = languageOf(wanted, process.env);
-  const messages = await readMessages(language ?? 'en');
-  // Message keys are statically typed, but commands build them at runtime.
-  const translator = createTranslator({ locale: language ?? 'en', messages, timeZone: 'UTC' });
-  const translate = translator as unknown as Translate;
-  const context: CommandContext = {
-    language: language ?? 'en',
-    translate,
-    hasText: (key) => translator.has(key as never),
-    resolve: (file) => path.resolve(process.env.SLIPWAY_CALLED_FROM || process.cwd(), file),
-    print: (text) => process.stdout.write(`${text}\n`),
-    tell: (text) => process.stderr.write(`${text}\n`),
-    colour: process.stdout.isTTY === true && !process.env.NO_COLOR,
-    environment: process.env,
-    screen: terminalScreen(process.stderr, process.env),
-    ask: promptHidden,
-    confirm,
-    interrupted: interruptSignal,
-  };
+  const context = await processContext(language ?? 'en');
+  const { translate } = context;
   const found = commandOf(words);
   const json = words.includes('--json');
   try {

@@ -1,6 +1,10 @@
 import { createInterface } from 'node:readline';
 import type { WriteStream } from 'node:tty';
+import { stripVTControlCharacters } from 'node:util';
 import type { Screen } from './command';
+
+/** Strip control characters, because part of the output comes from hosts and other users. */
+export const plain = (text: string) => stripVTControlCharacters(text).replace(/[^\P{Cc}\n\t]/gu, '');
 
 export function terminalScreen(
   stream: NodeJS.WriteStream,
@@ -53,14 +57,20 @@ export async function promptHidden(question: string): Promise<string | null> {
  * terminal.
  */
 export async function confirm(question: string): Promise<boolean | null> {
+  const answer = await promptLine(`${question} [y/N] `);
+  return answer === null ? null : /^(y|yes|是)$/i.test(answer);
+}
+
+/** Reads a line. Returns '' on Ctrl-C or Ctrl-D, and null without a terminal. */
+export async function promptLine(question: string): Promise<string | null> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return null;
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const answer = await new Promise<string>((resolve) => {
     terminal.once('close', () => resolve(''));
-    terminal.question(`${question} [y/N] `, resolve);
+    terminal.question(question, resolve);
   });
   terminal.close();
-  return /^(y|yes|是)$/i.test(answer.trim());
+  return answer.trim();
 }
 
 /** The first signal requests a graceful stop. Repeating it terminates the process. */

@@ -1,4 +1,3 @@
-import { stripVTControlCharacters } from 'node:util';
 import { parseKnownHosts } from '@/lib/hosts/known-hosts';
 import { ApplyError, connect } from '../apply/api-client';
 import { applyPlan } from '../apply/apply-plan';
@@ -7,9 +6,7 @@ import { type Command, type CommandContext, exitCodes, UnreadableError } from '.
 import { readKnownHosts } from '../preflight/known-keys';
 import { readSecrets } from '../preflight/secrets-file';
 import { readPlan } from '../read-files';
-
-/** Strip control characters, because part of the output comes from hosts and other users. */
-const plain = (text: string) => stripVTControlCharacters(text).replace(/[^\P{Cc}\n\t]/gu, '');
+import { plain } from '../terminal';
 
 /** Sends a plan to a running Slipway and installs it, through the HTTP API alone. */
 const command: Command = {
