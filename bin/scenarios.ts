@@ -8,6 +8,7 @@ import { select } from './scenarios/select';
 /** `./slipway test scenario …` and `./slipway test changed …` (docs/develop/testing.md). */
 
 const record = 'e2e/verified.json';
+const yourHosts = 'your-hosts erases your own machines, and runs only alone: ./slipway test scenario your-hosts --help';
 const print = (text: string) => void process.stdout.write(text);
 const runnable = [...scenarios, ...aliases];
 const files = workingFiles();
@@ -48,7 +49,8 @@ function list(onlyStale: boolean): void {
   });
   if (rows.length === 0) print('No scenario is stale.\n');
   else table([['SCENARIO', 'MINUTES', 'LAST PASS', 'NEEDS', ...(onlyStale ? [] : ['TESTS'])], ...rows]);
-  if (!onlyStale) print(`\nAliases: ${aliases.map(({ name, about }) => `${name} (${about})`).join(', ')}\n`);
+  if (!onlyStale)
+    print(`\nAliases: ${aliases.map(({ name, about }) => `${name} (${about})`).join(', ')}\n${yourHosts}\n`);
 }
 
 async function run(chosen: Scenario[]): Promise<void> {
@@ -91,6 +93,7 @@ if (command === 'changed') {
 else {
   const help = './slipway test scenario --list shows all';
   if (names.length === 0) refuse(`test scenario: name a scenario. ${help}`);
+  if (names.includes('your-hosts')) refuse(`test scenario: ${yourHosts}`);
   const named = (name: string) =>
     runnable.find((each) => each.name === name) ?? refuse(`test scenario: there is no scenario ${name}. ${help}`);
   await run(names.map(named));

@@ -241,6 +241,13 @@ export const scenarios: Scenario[] = [
     golden: ['first-template'],
   },
   {
+    name: 'your-hosts-in-lab',
+    about: 'the your-hosts command on lab hosts: install, PostgreSQL, drill, backup, reset and restore',
+    command: spec('your-hosts'),
+    minutes: 25,
+    paths: ['bin/your-hosts.ts', 'bin/your-hosts/**'],
+  },
+  {
     name: 'upgrade-kubernetes',
     about: 'the next minor version under writes',
     command: spec('upgrade-kubernetes'),

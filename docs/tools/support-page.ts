@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type Pass, readRecord } from '@/bin/scenarios/record';
 import { scenarios } from '@/e2e/scenarios';
+import { readResults, withMachineResults } from './machine-results';
 
 const root = path.join(import.meta.dirname, '../..');
 
@@ -31,7 +32,11 @@ export function withResults(page: string, known: string[], passes: Record<string
 
 export const supportPage = (page: string): string =>
   withResults(
-    readFileSync(path.join(root, 'docs', page), 'utf8'),
+    withMachineResults(
+      readFileSync(path.join(root, 'docs', page), 'utf8'),
+      readResults(path.join(root, 'e2e/results')),
+      page.startsWith('zh/') ? 'zh' : 'en',
+    ),
     // The `lab` scenario tests the test environment itself, not Slipway.
     scenarios.flatMap(({ name }) => (name === 'lab' ? [] : name)),
     readRecord(path.join(root, 'e2e/verified.json')),

@@ -35,7 +35,7 @@ export const entryOf = (facts: LabFacts): string =>
   facts.hosts.length > 1 ? applicationVip(facts) : (facts.hosts[0]?.address ?? '');
 export const firstNode = (facts: LabFacts): string => labName(facts.hosts[0] ?? { address: '' });
 
-function planOf(facts: LabFacts): Plan {
+export function planOf(facts: LabFacts): Plan {
   const alone = facts.hosts.length === 1;
   const plan = newPlan(planName, alone ? 'one-host' : 'rainbond-three-hosts');
   return planSchema.parse({

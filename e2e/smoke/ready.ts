@@ -27,6 +27,8 @@ type ComponentSpec = {
   port: number;
   protocol: 'http' | 'tcp';
   stateful?: boolean;
+  /** Rainbond's default is amd64. */
+  arch?: string;
   /** The mount path. */
   volume?: string;
   env?: Record<string, string>;
@@ -114,9 +116,9 @@ const podList = z.array(z.object({ pod_name: z.string(), pod_status: z.string() 
 const podsSchema = z.object({ new_pods: podList, old_pods: podList }).catch({});
 
 /** @param entry the applications' virtual IP or load balancer address */
-export async function signIn(entry: string, { user, password }: Login): Promise<RainbondConsole> {
+export async function signIn(entry: string, { user, password }: Login, consolePort = 7070): Promise<RainbondConsole> {
   async function call(sent: Sent) {
-    const { status, text } = await send(entry, 7070, { ...sent, path: `/console/${sent.path}` }, 20_000);
+    const { status, text } = await send(entry, consolePort, { ...sent, path: `/console/${sent.path}` }, 20_000);
     const answer = status === 200 ? answerSchema.safeParse(JSON.parse(text)) : null;
     if (!answer?.success) throw new Error(`${sent.method} ${sent.path}: ${status} ${text.slice(0, 300)}`);
     return answer.data.data;
@@ -151,16 +153,17 @@ export async function signIn(entry: string, { user, password }: Login): Promise<
   }
 
   async function addComponent(application: number, spec: ComponentSpec): Promise<Component> {
-    const { name, image, port, protocol, stateful, volume, env = {} } = spec;
+    const { name, image, port, protocol, stateful, arch, volume, env = {} } = spec;
     const component = await team('POST', 'apps/docker_run', {
       group_id: application,
       image_type: 'docker_image',
       docker_cmd: image,
+      arch,
       service_cname: name,
       k8s_component_name: name,
     });
     const alias = z.object({ service_alias: z.string() }).parse(component.bean).service_alias;
-    await team('PUT', `apps/${alias}/buildsource`, { service_source: 'docker_run', image, cmd: '' });
+    await team('PUT', `apps/${alias}/buildsource`, { service_source: 'docker_run', image, cmd: '', arch });
     // The deployment type determines the access mode of volumes that are added later.
     if (stateful) await team('PUT', `apps/${alias}/deploytype`, { extend_method: 'state_singleton' });
     for (const [attr_name, attr_value] of Object.entries(env))
