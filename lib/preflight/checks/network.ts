@@ -15,7 +15,7 @@ import {
 } from '../check';
 import { checkScript } from '../host-script';
 import { everyHost } from './applies';
-import { hasInstallStarted, owned } from './ownership';
+import { hasInstallStarted, owned, ownsEarlyServices } from './ownership';
 
 type NicAddress = { nic: string; address: string; prefix: number };
 
@@ -221,8 +221,9 @@ function judgeListeners(reading: Reading, context: CheckContext, host: PlanHost)
   const began = hasInstallStarted(context, host);
   // Nodes of an existing cluster have no owner marker. There, node.ports reports other pods on the gateway's ports.
   const own = owned(context, host, reading.stdout) === 'plan' || (began && onExistingCluster(context.plan));
+  const early = ownsEarlyServices(context, host, reading.stdout);
   const others = (some: typeof taken) =>
-    some.filter((one) => !(own ? ofCluster(one) : began && earlyUnit.test(one.unit)));
+    some.filter((one) => !(own ? ofCluster(one) : early && earlyUnit.test(one.unit)));
   const all = [...others(taken), ...others(inRange)];
   const [first] = all;
   const values = { needed: ports.length, taken: all.length, own: taken.length - others(taken).length };

@@ -49,14 +49,20 @@ export const hasInstallStarted = (
   host: Pick<PlanHost, 'address' | 'internalAddress'>,
 ) => installedOn.includes(internalAddressOf(host));
 
+/** Whether Slipway's services on a host without an owner marker count as this plan's. A plan file has no run history. */
+export const ownsEarlyServices = (
+  asking: OwnershipContext,
+  host: Pick<PlanHost, 'address' | 'internalAddress'>,
+  stdout: string,
+) => hasInstallStarted(asking, host) || (!asking.planId && /^owner ?$/m.test(stdout));
+
 /** Whether this plan configured Keepalived on a host that hasn't joined yet, or on a node of an existing cluster. */
 export const configuredKeepalived = (
   asking: OwnershipContext,
   host: Pick<PlanHost, 'address' | 'internalAddress'>,
   stdout: string,
 ) =>
-  // A plan loaded from a file has no run history.
-  (hasInstallStarted(asking, host) || (!asking.planId && /^owner ?$/m.test(stdout))) &&
+  ownsEarlyServices(asking, host, stdout) &&
   valuesAfterPrefix(stdout, 'configured').includes('keepalived') &&
   valuesAfterPrefix(stdout, 'owner-id').every((id) => id === asking.planId);
 

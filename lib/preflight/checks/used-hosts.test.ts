@@ -207,6 +207,13 @@ describe('after this plan’s install has started', () => {
     expect(mayHoldVip(fromFile, first, 'owner ')).toBe(false);
   });
 
+  test('allows only Slipway’s load balancer on an unowned host when the plan is loaded from a file', () => {
+    const stateWith = (unit: string) =>
+      evaluateHostCheck(check('port.local.free'), listener(6443, unit), { ...fresh, planId: '' }).state;
+    expect(stateWith('slipway-balancer@api.service')).toBe('passed');
+    expect(stateWith('haproxy.service')).toBe('finding');
+  });
+
   test('disk.size doesn’t block on space already used by the installed images', () => {
     const size = check('disk.size');
     const rows = size.script(fresh, first).split(' ').length - 1;
