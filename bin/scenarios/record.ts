@@ -7,8 +7,10 @@ const passSchema = z.object({
   seconds: z.number(),
   /** Hash of the files that the scenario covers, computed at the start of the run. */
   inputs: z.string(),
-  /** Real software that the scenario used instead of a stub. */
+  /** Real software that this or an earlier pass used instead of a stand-in. */
   with: z.array(z.string()).optional(),
+  /** The commit of that earlier pass, if this one used the stand-in. */
+  realCommit: z.string().optional(),
 });
 export type Pass = z.infer<typeof passSchema>;
 
@@ -17,7 +19,10 @@ export function readRecord(file: string): Record<string, Pass> {
 }
 
 export function recordPass(file: string, name: string, pass: Pass): void {
-  const sorted = Object.entries({ ...readRecord(file), [name]: pass }).sort(([one], [other]) =>
+  const record = readRecord(file);
+  const last = record[name];
+  const earlier = last?.with && !pass.with ? { with: last.with, realCommit: last.realCommit ?? last.commit } : {};
+  const sorted = Object.entries({ ...record, [name]: { ...pass, ...earlier } }).sort(([one], [other]) =>
     one.localeCompare(other),
   );
   writeFileSync(file, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`);
