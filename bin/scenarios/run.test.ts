@@ -79,9 +79,9 @@ test('records the real-rainbond label only for specs that use the real Rainbond'
   const specs = globSync('e2e/*.lab.spec.ts');
   const marked: string[] = [];
   for (const spec of specs) {
-    const scenario = { ...one, command: ['lab', spec] };
+    const scenario = { ...one, name: spec, command: ['lab', spec] };
     const { record } = await run('echo 1 passed, 0 failed', scenario, { LAB_RAINBOND_SOURCE: folder });
-    if (record.one?.with?.includes('real-rainbond')) marked.push(spec);
+    if (record[spec]?.with?.includes('real-rainbond')) marked.push(spec);
   }
   expect(marked).toContain('e2e/smoke.lab.spec.ts');
   expect(marked).toEqual(specs.filter((spec) => readFileSync(spec, 'utf8').includes('bundleWithRainbond(')));

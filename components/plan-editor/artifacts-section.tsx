@@ -52,6 +52,7 @@ export function ArtifactsSection() {
   return (
     <>
       <OptionList<'bundle' | 'online'>
+        field="artifacts"
         label={t('kind')}
         value={artifacts.kind}
         disabled={readOnly}

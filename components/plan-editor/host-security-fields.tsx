@@ -36,6 +36,7 @@ function SecurityChoice({ field }: { field: keyof typeof options }) {
     <Field label={t('label')}>
       {() => (
         <OptionList<string>
+          field={field}
           label={t('label')}
           value={chosen ?? 'unset'}
           disabled={readOnly}

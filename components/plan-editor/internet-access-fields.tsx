@@ -38,6 +38,7 @@ export function InternetAccessFields({ onChange }: InternetAccessFieldsProps) {
       <Field label={t('label')}>
         {() => (
           <OptionList<InternetAccess['kind'] | ''>
+            field="rainbond.internetAccess"
             label={t('label')}
             value={access?.kind ?? ''}
             disabled={readOnly}

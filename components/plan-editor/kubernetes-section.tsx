@@ -36,6 +36,7 @@ export function KubernetesSection() {
       <div>
         {' '}
         <OptionList<Kubernetes['distribution']>
+          field="kubernetes.distribution"
           label={t('distribution')}
           value={kubernetes.distribution}
           disabled={readOnly}
@@ -136,6 +137,7 @@ function PodTransport({ set }: { set: SetKubernetes }) {
       <div>
         <h2 style={{ marginBottom: 8 }}>{t('label')}</h2>
         <OptionList<typeof flannelBackend>
+          field="kubernetes.flannelBackend"
           label={t('label')}
           value={flannelBackend}
           disabled={readOnly || lock !== undefined}

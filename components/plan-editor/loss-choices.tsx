@@ -51,6 +51,8 @@ export function FaultToleranceOptions<T extends string>({
       </div>
       <OptionList<T>
         label={label}
+        // Without plans, the section is unused, like etcd under Rainbond 6.x.
+        field={choices.some(({ plan }) => plan) ? path : undefined}
         value={value}
         disabled={readOnly}
         onChange={onChange}

@@ -17,6 +17,8 @@ import { LockNote } from './lock-note';
 import { OptionList } from './option-list';
 import { DeclaredAvailabilityField, FieldFindings, PlanField, PlanNumber } from './plan-field';
 import { findingsAt } from './section-status';
+import { isUntested } from './tested-choices';
+import { UntestedNote } from './untested-mark';
 
 type Values = Record<string, unknown>;
 type AnyField = FormField<Values>;
@@ -117,6 +119,8 @@ function OneField({ section, field, saidIn }: { section: FormSection; field: Any
   if (field.as === 'disks') return <DiskChoice of={field} />;
   if (field.as === 'note') return <MutedText>{t(`${texts}.note`)}</MutedText>;
   const label = field.as === 'declared' ? '' : t(`${texts}.fields.${key}`);
+  // The mark on an untested module covers its fields.
+  const markedField = isUntested(section, chosen.kind) ? undefined : `${section}(${chosen.kind}).${key}`;
   switch (field.as) {
     case 'declared':
       return <DeclaredAvailabilityField path={path} value={String(chosen.declared)} onChange={(text) => set(text)} />;
@@ -164,13 +168,16 @@ function OneField({ section, field, saidIn }: { section: FormSection; field: Any
       return (
         <Field label={label}>
           {() => (
-            <Segmented<string>
-              full
-              label={label}
-              value={String(chosen[key])}
-              onChange={(value) => set(value, false)}
-              options={field.of.map((value) => ({ value, label: value }))}
-            />
+            <>
+              <Segmented<string>
+                full
+                label={label}
+                value={String(chosen[key])}
+                onChange={(value) => set(value, false)}
+                options={field.of.map((value) => ({ value, label: value }))}
+              />
+              {markedField && isUntested(markedField, String(chosen[key])) && <UntestedNote />}
+            </>
           )}
         </Field>
       );
@@ -180,6 +187,7 @@ function OneField({ section, field, saidIn }: { section: FormSection; field: Any
           {() => (
             <>
               <OptionList<string>
+                field={markedField}
                 label={label}
                 value={String(chosen[key])}
                 disabled={readOnly}

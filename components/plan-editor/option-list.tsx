@@ -1,6 +1,8 @@
 'use client';
 import { styled } from '@mui/material/styles';
 import { type ReactNode, useId } from 'react';
+import { isUntested } from './tested-choices';
+import { UntestedMark, UntestedNote } from './untested-mark';
 
 const Frame = styled('fieldset')({
   border: '1px solid var(--line2)',
@@ -53,6 +55,8 @@ export type Choice<T extends string> = {
 
 type OptionListProps<T extends string> = {
   label: string;
+  /** The plan field, as `scenariosByChoice` names it. If set, untested options are marked. */
+  field?: string;
   value: T;
   choices: Choice<T>[];
   onChange: (value: T) => void;
@@ -60,31 +64,38 @@ type OptionListProps<T extends string> = {
 };
 
 /** A framed radio group with a description for each option. */
-export function OptionList<T extends string>({ label, value, choices, onChange, disabled }: OptionListProps<T>) {
+export function OptionList<T extends string>({ label, field, value, choices, onChange, disabled }: OptionListProps<T>) {
   const id = useId();
+  const untested = choices.map((choice) => choice.value).filter((each) => field && isUntested(field, each));
   return (
-    <Frame disabled={disabled}>
-      <legend className="visually-hidden">{label}</legend>
-      {choices.map((choice) => (
-        <Option
-          key={choice.value}
-          data-on={choice.value === value || undefined}
-          data-off={choice.disabled || undefined}
-        >
-          <input
-            type="radio"
-            name={id}
-            checked={choice.value === value}
-            disabled={choice.disabled}
-            onChange={() => onChange(choice.value)}
-          />
-          <span>
-            <span className="name">{choice.name}</span>
-            {choice.text && <div className="text">{choice.text}</div>}
-          </span>
-          {choice.aside && <span className="aside">{choice.aside}</span>}
-        </Option>
-      ))}
-    </Frame>
+    <div>
+      {' '}
+      <Frame disabled={disabled}>
+        <legend className="visually-hidden">{label}</legend>
+        {choices.map((choice) => (
+          <Option
+            key={choice.value}
+            data-on={choice.value === value || undefined}
+            data-off={choice.disabled || undefined}
+          >
+            <input
+              type="radio"
+              name={id}
+              aria-describedby={untested.includes(choice.value) ? id : undefined}
+              checked={choice.value === value}
+              disabled={choice.disabled}
+              onChange={() => onChange(choice.value)}
+            />
+            <span>
+              <span className="name">{choice.name}</span>
+              {untested.includes(choice.value) && <UntestedMark />}
+              {choice.text && <div className="text">{choice.text}</div>}
+            </span>
+            {choice.aside && <span className="aside">{choice.aside}</span>}
+          </Option>
+        ))}
+      </Frame>
+      {untested.length > 0 && <UntestedNote id={id} hidden={!untested.includes(value)} />}
+    </div>
   );
 }

@@ -20,3 +20,8 @@ test('shows the release that matches the chart version and image tag', async () 
 test('shows an unknown combination of chart and image tag as custom', async () => {
   expect(await shown({ installVersion: 'v6.9.3-arm' })).toContain('Custom chart or images');
 });
+
+test('explains that the selected release is untested', async () => {
+  expect(await shown({ installVersion: 'v6.9.3-arm' })).toContain('no recorded test pass');
+  expect(await shown({})).not.toContain('no recorded test pass');
+});

@@ -7,6 +7,8 @@ import { lineOf } from '@/lib/modules/of-plan';
 import { releaseOf, versionsOf } from '@/lib/plan/releases/rainbond-releases';
 import { type Rainbond, rainbondSchema } from '@/lib/plan/schema';
 import { useEditor } from './editor-context';
+import { isUntested } from './tested-choices';
+import { UntestedNote } from './untested-mark';
 
 type ReleaseSelectProps = {
   rainbond: Rainbond;
@@ -19,37 +21,42 @@ export function ReleaseSelect({ rainbond, onChange }: ReleaseSelectProps) {
   const { readOnly } = useEditor();
   const releases = lineOf(rainbond.kind).releases;
   const usual = rainbondSchema.parse({ kind: rainbond.kind }) as Rainbond;
+  const selected = releaseOf(rainbond)?.release ?? '';
+  const untested = (release: string) => isUntested('rainbond.release', release);
   const note = (release: string, place: number) => {
-    if (release === usual.version) return t('usual');
+    if (release === usual.version && !untested(release)) return t('usual');
     return place === 0 ? t('newest') : '';
   };
   return (
-    <Field label={t('label')} hint={t('hint')}>
-      {({ id, ...described }) => (
-        <Select<string>
-          id={id}
-          fullWidth
-          displayEmpty
-          readOnly={readOnly}
-          inputProps={{ 'aria-label': t('label'), ...described }}
-          value={releaseOf(rainbond)?.release ?? ''}
-          onChange={(event) => {
-            const chosen = releases.find(({ release }) => release === event.target.value);
-            if (chosen) onChange(versionsOf(chosen));
-          }}
-          sx={{ '& .MuiSelect-select': { display: 'flex', gap: 2 } }}
-        >
-          <MenuItem value="" disabled>
-            {t('other')}
-          </MenuItem>
-          {releases.map(({ release }, place) => (
-            <MenuItem key={release} value={release}>
-              <span style={{ flex: 1 }}>{release}</span>
-              <span style={{ color: 'var(--ink3)' }}>{note(release, place)}</span>
+    <div>
+      <Field label={t('label')} hint={t('hint')}>
+        {({ id, ...described }) => (
+          <Select<string>
+            id={id}
+            fullWidth
+            displayEmpty
+            readOnly={readOnly}
+            inputProps={{ 'aria-label': t('label'), ...described }}
+            value={selected}
+            onChange={(event) => {
+              const chosen = releases.find(({ release }) => release === event.target.value);
+              if (chosen) onChange(versionsOf(chosen));
+            }}
+            sx={{ '& .MuiSelect-select': { display: 'flex', gap: 2 } }}
+          >
+            <MenuItem value="" disabled>
+              {t('other')}
             </MenuItem>
-          ))}
-        </Select>
-      )}
-    </Field>
+            {releases.map(({ release }, place) => (
+              <MenuItem key={release} value={release}>
+                <span style={{ flex: 1 }}>{release}</span>
+                <span style={{ color: 'var(--ink3)' }}>{note(release, place)}</span>
+              </MenuItem>
+            ))}
+          </Select>
+        )}
+      </Field>
+      {untested(selected) && !isUntested('rainbond', rainbond.kind) && <UntestedNote />}
+    </div>
   );
 }

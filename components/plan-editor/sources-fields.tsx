@@ -55,6 +55,7 @@ export function SourcesFields({ artifacts }: { artifacts: Online }) {
   return (
     <>
       <OptionList<SourceKind>
+        field="artifacts.sources"
         label={t('label')}
         value={kind}
         disabled={readOnly}
