@@ -94,7 +94,9 @@ try {
   const volumes = await measureVolumeBackups(Number(process.env.SLIPWAY_E2E_RECOVERY_TRIALS ?? 20));
   const install = await installPlatform(platform);
   const login = await loginOf(page, running.url, planAddress(page).split('/').at(-1) ?? '');
-  await (await signIn(entryOf(facts), login)).deploy('shop');
+  const shop = await (await signIn(entryOf(facts), login)).deploy('shop');
+  // Without its own file, the test server refuses to start on the restored volume, which isn't empty.
+  await shop.write('saved');
   const key = await setTarget(page, s3);
   await inVolume(facts, fill(mib / 4));
   const small = await peakMib(platform, () => backUp(page));
