@@ -2,17 +2,36 @@ import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { chromium, expect } from '@playwright/test';
-import { backUp, replaceHosts, restorePlatform, setTarget, slipwayFromBackup } from '../e2e/recovery/backups';
-import { entryOf, installPlatform, inVolume, newSlipway, type Platform, volumeListing } from '../e2e/recovery/platform';
+import {
+  backUp,
+  replaceHosts,
+  restorePlatform,
+  setTarget,
+  slipwayFromBackup,
+  startBackup,
+  waitForBackup,
+} from '../e2e/recovery/backups';
+import {
+  entryOf,
+  firstNode,
+  installPlatform,
+  inVolume,
+  newSlipway,
+  type Platform,
+  volumeListing,
+} from '../e2e/recovery/platform';
 import { loginOf, signIn } from '../e2e/smoke/ready';
 import { planAddress } from '../e2e/testing/journey';
 import { lab } from '../e2e/testing/lab';
 import { bundleWithRainbond } from '../e2e/testing/rainbond';
+import { settingAnnotations } from '../lib/recovery/claim-settings';
 import { realRestic, startTargetServer, type TargetServer } from '../lib/recovery/testing/servers';
+import type { RunState } from '../lib/runs/view';
 import { browserOptions } from './parts/browser';
-import { processTreePss } from './parts/process-tree';
+import { cpuSecondsOf, processTreePss } from './parts/process-tree';
 import { cookieOf, fetchRunView } from './parts/viewers';
 import { measureVolumeBackups } from './parts/volume-backups';
 
@@ -20,7 +39,8 @@ import { measureVolumeBackups } from './parts/volume-backups';
  * `./slipway bench recovery`: measures backup and restore on one lab host, with SLIPWAY_E2E_RECOVERY_MIB (default 1024)
  * of random data in an application's volume.
  *
- * - `backup_ratio`: the volume's backup time relative to plain restic, with the same data size and S3 server.
+ * - `backup_ratio`: the volume's backup time relative to plain restic, with the same data size, Go settings and
+ *   S3 server.
  * - `restore_ratio`: the restore time on a new host relative to the install time.
  * - Memory of Slipway and restic, during a backup of a quarter of the data and a backup of entirely new data.
  *
@@ -32,25 +52,41 @@ import { measureVolumeBackups } from './parts/volume-backups';
  */
 const mib = Number(process.env.SLIPWAY_E2E_RECOVERY_MIB ?? 1024);
 const run = promisify(execFile);
-const fill = (size: number) => `head -c ${size}M /dev/urandom | split -b 4M - data-`;
+const fill = (size: number) => `head -c ${size}M /dev/urandom | split -b 4M - data-; sync -f .`;
 
-async function peakMib({ running }: Platform, work: () => Promise<unknown>): Promise<number> {
+async function latestRun({ page, running }: Platform): Promise<{ id: string; state: RunState }> {
+  const [latest] = await (await page.request.get(`${running.url}/api/v1/runs`)).json();
+  return latest;
+}
+
+/** Backs up `size` MiB of new data, and returns what Slipway and its child processes used. */
+async function measureBackup(platform: Platform, size: number): Promise<{ peakMib: number; cpuSeconds: number }> {
+  const { page, running, facts } = platform;
+  await inVolume(facts, fill(size));
+  await startBackup(page);
+  // A user's browser doesn't share processors with the host.
+  const runPage = page.url();
+  await page.goto('about:blank');
+  const before = cpuSecondsOf(running.pid());
   let peak = 0;
-  const timer = setInterval(() => {
+  do {
+    await sleep(1000);
     try {
       peak = Math.max(peak, processTreePss(running.pid()));
     } catch {
       // A process exited during sampling.
     }
-  }, 1000);
-  await work().finally(() => clearInterval(timer));
-  return Math.round(peak / 2 ** 20);
+  } while (['queued', 'running'].includes((await latestRun(platform)).state));
+  const cpuSeconds = Number((cpuSecondsOf(running.pid()) - before).toFixed(1));
+  await page.goto(runPage);
+  await waitForBackup(page);
+  return { peakMib: Math.round(peak / 2 ** 20), cpuSeconds };
 }
 
 /** Returns the duration of each step of the latest run in seconds, and prints a timeline. */
-async function stepSeconds({ page, running }: Platform): Promise<Map<string, number>> {
-  const [planId] = planAddress(page).split('/').slice(-1);
-  const [{ id }] = await (await page.request.get(`${running.url}/api/v1/runs?planId=${planId}`)).json();
+async function stepSeconds(platform: Platform): Promise<Map<string, number>> {
+  const { page, running } = platform;
+  const { id } = await latestRun(platform);
   const { steps } = await fetchRunView({ origin: running.url, cookie: await cookieOf(page), runId: id });
   const times = steps
     .flatMap(({ id: step, attempts }) => {
@@ -98,14 +134,28 @@ try {
   // Without its own file, the test server refuses to start on the restored volume, which isn't empty.
   await shop.write('saved');
   const key = await setTarget(page, s3);
-  await inVolume(facts, fill(mib / 4));
-  const small = await peakMib(platform, () => backUp(page));
-  await inVolume(facts, fill(mib));
-  const large = await peakMib(platform, () => backUp(page));
+  // The lab limits Go programs on hosts to one thread, whereas plain restic uses every core.
+  await lab.ssh(firstNode(facts), "echo 'unset GOMAXPROCS GOGC' > /root/.bashrc");
+  expect(await lab.ssh(firstNode(facts), 'env')).not.toContain('GOMAXPROCS');
+  // Rainbond's own volumes would be saved at the same time as the measured one.
+  const setOtherVolumes = (method: string) =>
+    lab.kubectl(
+      firstNode(facts),
+      `-n rbd-system annotate pvc --all --overwrite ${settingAnnotations.method}=${method}`,
+    );
+  await setOtherVolumes('exclude');
+  // The first backup loads code, which would look like memory growth.
+  await backUp(page);
+  const small = await measureBackup(platform, mib / 4);
+  const large = await measureBackup(platform, mib);
   const backup = (await stepSeconds(platform)).get('back-up-volume/volume-1');
   if (!backup) throw new Error('the run has no step for the volume');
   const plain = await plainResticSeconds(s3);
-  process.stderr.write(`backup: ${backup} s, plain restic: ${plain} s, memory: ${small} and ${large} MiB\n`);
+  process.stderr.write(
+    `backup: ${backup} s, plain restic: ${plain} s, memory: ${small.peakMib} and ${large.peakMib} MiB\n`,
+  );
+  await setOtherVolumes('auto');
+  await backUp(page);
   const files = await volumeListing(facts);
 
   await running.stop(page);
@@ -119,8 +169,10 @@ try {
       restore_ratio: Number((restore / install).toFixed(2)),
       backup_ratio: Number((backup / plain).toFixed(2)),
       ...volumes,
-      peak_memory_mib: large,
-      peak_memory_quarter_mib: small,
+      peak_memory_mib: large.peakMib,
+      peak_memory_quarter_mib: small.peakMib,
+      slipway_cpu_s: large.cpuSeconds,
+      slipway_cpu_quarter_s: small.cpuSeconds,
       ...{ install_s: install, restore_s: restore, backup_s: backup, plain_restic_s: plain, data_mib: mib },
     }),
   );
