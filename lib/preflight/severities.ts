@@ -15,11 +15,11 @@ const table: readonly [readonly Grade[], string][] = [
     nic.ip route.default net.matrix port.pair ip.collision net.mtu netns.podsvc vip.free vip.vrid vip.vrrp
     lb.client mysql.reach mysql.login mysql.readonly mysql.privileges
     registry.reach registry.scheme registry.login registry.push registry.pull
-    nfs.ports nfs.versions nfs.mount nfs.squash etcd.health
+    nfs.ports nfs.versions nfs.mount etcd.health
     bundle.sha256 packages.available egress images.available chart.repository proxy.valid proxy.bypass
     api.reach api.permissions cluster.storageclass node.address node.hostname node.runtime node.ports`,
   ],
-  [['block', 'risk'], 'mysql.databases disk.data net.pods'],
+  [['block', 'risk'], 'mysql.databases disk.data net.pods nfs.squash'],
   [['block', 'risk', 'warn'], 'os.supported disk.used disk.avail time.skew'],
   [
     ['block', 'warn'],

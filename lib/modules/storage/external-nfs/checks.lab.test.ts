@@ -118,7 +118,7 @@ describe.runIf(labTestsEnabled)('external NFS checks on lab hosts', () => {
     const small = await look('4.1', () => mounting('-t tmpfs -o size=10m none'));
     expect(small.of('nfs.space')).toMatchObject({ severity: 'warn', values: { limit: 40 } });
     const readOnly = await look('4.1', () => mounting('-t tmpfs -o ro none'));
-    expect(readOnly.of('nfs.mount')).toMatchObject({ severity: 'block', values: { problem: 'write' } });
+    expect(readOnly.of('nfs.mount')).toMatchObject({ severity: 'block', values: { problem: 'readOnly' } });
     const none = await look('4.1', () => mounting('-t nonsense none'));
     expect(none.of('nfs.mount')).toMatchObject({ severity: 'block', values: { problem: 'mount' } });
     expect(none.of('nfs.mount').values.found).toMatch(/^mount: /);

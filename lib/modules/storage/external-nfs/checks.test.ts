@@ -6,7 +6,7 @@ import {
   evaluateFileLocking,
   evaluateNfsPorts,
   evaluateNfsVersions,
-  evaluateRootSquash,
+  evaluateSquash,
   evaluateSyncLatency,
 } from './checks/judge';
 
@@ -14,10 +14,17 @@ testTexts(probes, {
   'nfs.ports': [evaluateNfsPorts('s', '3', new Map()), evaluateNfsPorts('s', '3', new Map([[111, 'X']]))],
   'nfs.versions': [evaluateNfsVersions(['3'], '3'), evaluateNfsVersions(['3'], '4'), evaluateNfsVersions([], '4')],
   'nfs.mount': [
-    passed({ export: 's:/p', version: '4.1', problem: 'none', found: 'none' }),
-    ...['mount', 'write'].map((problem) => finding('block', { export: 's:/p', version: '4.1', problem, found: 'X' })),
+    ...['none', 'squash'].map((problem) => passed({ export: 's:/p', version: '4.1', problem, found: 'none' })),
+    ...['mount', 'write', 'readOnly', 'notExported'].map((problem) =>
+      finding('block', { export: 's:/p', version: '4.1', problem, found: 'X' }),
+    ),
   ],
-  'nfs.squash': [evaluateRootSquash('12345:12345'), evaluateRootSquash('0:0')],
+  'nfs.squash': [
+    { readOnly: '', owner: '12345:12345', user: '12345' },
+    { readOnly: '', owner: '65534:65534', user: '12345' },
+    { readOnly: '', owner: '12345:12345', user: '0' },
+    { readOnly: 'mkdir: Permission denied', owner: null, user: null },
+  ].map(evaluateSquash),
   'nfs.lock': [
     [true, false],
     [true, true],

@@ -1,19 +1,20 @@
 import type { Writable } from 'node:stream';
 import type { PlanHost } from '@/lib/plan/schema';
-import { finding, notRun, type Outcome, type ProbeCheck, passed } from '@/lib/preflight/check';
+import { notRun, type Outcome, type ProbeCheck } from '@/lib/preflight/check';
 import { runsPods } from '@/lib/preflight/checks/applies';
 import type { Probe, ProbeSession } from '@/lib/preflight/probe';
 import { onEach, runServiceChecks } from '@/lib/preflight/probes/services/answer';
 import { checksOf } from '@/lib/preflight/probes/services/probe-check';
 import { connectFromHost, NoConnection } from '@/lib/preflight/probes/services/reach';
 import { quote } from '@/lib/text/quote';
-import { type ExportTestResult, exportScript, mountNfs, parseExportTestOutput } from './checks/export-script';
+import { exportScript, mountNfs, parseExportTestOutput } from './checks/export-script';
 import {
   evaluateExportSpace,
   evaluateFileLocking,
+  evaluateMount,
   evaluateNfsPorts,
   evaluateNfsVersions,
-  evaluateRootSquash,
+  evaluateSquash,
   evaluateSyncLatency,
 } from './checks/judge';
 import { type NfsVersion, nfsPort, rpcbindPort, versionsOf } from './checks/versions';
@@ -51,7 +52,7 @@ const nfsChecks: ProbeCheck[] = [
   check('nfs.mount', 'mount(8), as used by the kubelet', mounted('ls -la /run/nfs-check')),
   check(
     'nfs.squash',
-    'nfs-subdir-external-provisioner: no_root_squash',
+    'exports(5): no_root_squash, no_all_squash',
     mounted(
       'touch /run/nfs-check/x && chown 12345:12345 /run/nfs-check/x && stat -c %u:%g /run/nfs-check/x; rm /run/nfs-check/x',
     ),
@@ -172,25 +173,17 @@ async function mountTogether(session: ProbeSession, hosts: PlanHost[], storage: 
       const use = uses.get(host.name);
       if (!use && failures.has(host.name)) throw failures.get(host.name);
       if (!use) return null;
-      const mounted = judgeMount(use, storage);
+      const mounted = evaluateMount(use, storage);
       say('nfs.mount', mounted);
       if (mounted.state !== 'passed') return 'nfs.mount';
-      say('nfs.squash', evaluateRootSquash(use.owner));
+      say('nfs.squash', evaluateSquash(use));
+      if (use.readOnly) return 'nfs.squash';
       say('nfs.fsync', evaluateSyncLatency(use.syncMs));
       say('nfs.space', evaluateExportSpace(use.freeBytes));
       say('nfs.lock', use.locked === null ? notRun('tool-missing', { tool: 'rpc.statd' }) : evaluateFileLocking(locks));
       return null;
     });
   }
-}
-
-function judgeMount({ mount, readOnly }: ExportTestResult, { server, path, version }: External): Outcome {
-  if (mount === 'no-client') return notRun('unsupported', { what: 'nfs-client' });
-  const values = { export: `${server}:${path}`, version };
-  if (mount !== 'mounted') return finding('block', { ...values, problem: 'mount', found: mount.failed });
-  if (readOnly === null) return notRun('unreadable', { found: 'mount 0' });
-  if (readOnly) return finding('block', { ...values, problem: 'write', found: readOnly });
-  return passed({ ...values, problem: 'none', found: 'none' });
 }
 
 export default [nfsProbe];

@@ -14,11 +14,12 @@ test('nfs.mount: distinguishes a missing client, a failed mount and a successful
 });
 
 test('nfs.fsync, nfs.space, nfs.squash, nfs.lock: parses the host’s output', () => {
-  const text = 'mount 0\nwrite\nowner 12345:12345\nsync 50 250000000\nspace 40000000000\nlock 1\ndone\n';
+  const text = 'mount 0\nwrite\nowner 12345:12345\nuser 12345\nsync 50 250000000\nspace 40000000000\nlock 1\ndone\n';
   expect(parseExportTestOutput(text)).toEqual({
     mount: 'mounted',
     readOnly: '',
     owner: '12345:12345',
+    user: '12345',
     syncMs: 5,
     freeBytes: 40e9,
     locked: false,

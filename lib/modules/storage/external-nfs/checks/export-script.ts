@@ -22,13 +22,26 @@ export type ExportTestResult = {
   mount: 'mounted' | 'no-client' | { failed: string };
   /** The write error, '' if the export is writable, or null if the script stopped earlier. */
   readOnly: string | null;
+  /** The owner of a file that root chowned to 12345:12345. */
   owner: string | null;
+  /** The owner's ID of a file that user 12345 created, or null if the host couldn't create one. */
+  user: string | null;
   /** Milliseconds per synchronous write of 4 KiB. */
   syncMs: number | null;
   freeBytes: number | null;
   /** Whether this host acquired the lock, or null if it couldn't try. */
   locked: boolean | null;
 };
+
+/** Without mount.nfs, mount words the server's errors as if it were a disk. @param line exit status and message */
+function mountError(line: string): string {
+  if (/^(124|137)\b/.test(line)) return 'mount: timed out';
+  return line
+    .replace(/^\d+ |\/run\/slipway-preflight\S+ |dmesg\(1\).*/g, '')
+    .replace(/cannot mount \S+ read-only\.?/, 'access denied by server')
+    .replace(/special device \S+ does not exist\.?/, 'No such file or directory')
+    .trim();
+}
 
 /** Returns null until the script has printed the mount result. */
 export function parseExportTestOutput(printed: string): ExportTestResult | null {
@@ -39,6 +52,7 @@ export function parseExportTestOutput(printed: string): ExportTestResult | null 
     mount: 'mounted',
     readOnly: null,
     owner: null,
+    user: null,
     syncMs: null,
     freeBytes: null,
     locked: null,
@@ -46,7 +60,7 @@ export function parseExportTestOutput(printed: string): ExportTestResult | null 
   if (line('no-client')) return { ...use, mount: 'no-client' };
   const [, status = ''] = line('mount') ?? [];
   if (status === '') return null;
-  if (status !== '0') return { ...use, mount: { failed: status.replace(/^\d+ /, '').trim() } };
+  if (status !== '0') return { ...use, mount: { failed: mountError(status) } };
   const [, count, ns] = /^sync (\d+) (\d+)$/m.exec(text) ?? [];
   const writing = line('write');
   const lock = line('lock')?.[1];
@@ -54,6 +68,7 @@ export function parseExportTestOutput(printed: string): ExportTestResult | null 
     ...use,
     readOnly: writing ? (writing[1]?.trim() ?? '') : null,
     owner: line('owner')?.[1] ?? null,
+    user: line('user')?.[1] ?? null,
     syncMs: count && ns ? Number(ns) / Number(count) / 1e6 : null,
     freeBytes: line('space')?.[1] ? Number(line('space')?.[1]) : null,
     locked: lock === '0' ? true : lock === '1' ? false : null,

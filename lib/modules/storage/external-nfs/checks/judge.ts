@@ -1,5 +1,7 @@
 import { rainbondMinFreeGb } from '@/lib/plan/hosts/disk-needs';
 import { finding, notRun, type Outcome, passed } from '@/lib/preflight/check';
+import type { NfsExport } from '../manifests';
+import type { ExportTestResult } from './export-script';
 import type { NfsVersion } from './versions';
 
 /**
@@ -19,10 +21,37 @@ export function evaluateNfsVersions(has: NfsVersion[], wanted: NfsVersion): Outc
   return has.includes(wanted) ? passed(values) : finding('block', values);
 }
 
-/** Checks that root can change file ownership, which the provisioner and container entrypoints require. */
-export function evaluateRootSquash(owner: string | null): Outcome {
+/** File modes don't restrict root, so the server must have mapped it to another user. */
+const deniesRoot = (writeError: string | null) =>
+  /: (Permission denied|Operation not permitted)$/.test(writeError ?? '');
+
+/** NFSv4 hides an export from other clients, so they can't tell it from a missing folder. */
+const notExported = /access denied|permission denied|not permitted|No such file or directory/i;
+
+export function evaluateMount({ mount, readOnly }: ExportTestResult, { server, path, version }: NfsExport): Outcome {
+  if (mount === 'no-client') return notRun('unsupported', { what: 'nfs-client' });
+  const values = { export: `${server}:${path}`, version };
+  const block = (problem: string, found: string) => finding('block', { ...values, problem, found });
+  if (mount !== 'mounted') return block(notExported.test(mount.failed) ? 'notExported' : 'mount', mount.failed);
+  if (readOnly === null) return notRun('unreadable', { found: 'mount 0' });
+  // nfs.squash reports this.
+  if (deniesRoot(readOnly)) return passed({ ...values, problem: 'squash', found: 'none' });
+  if (readOnly) return block(readOnly.endsWith('Read-only file system') ? 'readOnly' : 'write', readOnly);
+  return passed({ ...values, problem: 'none', found: 'none' });
+}
+
+/** Checks that the server keeps user IDs, which container entrypoints, databases and volume restores require. */
+export function evaluateSquash({
+  readOnly,
+  owner,
+  user,
+}: Pick<ExportTestResult, 'readOnly' | 'owner' | 'user'>): Outcome {
+  if (deniesRoot(readOnly)) return finding('block', { found: 'denied' });
   if (owner === null) return notRun('depends', { check: 'nfs.mount' });
-  return owner === '12345:12345' ? passed({ found: owner }) : finding('block', { found: owner });
+  const canChown = owner === '12345:12345';
+  // If all users are mapped to root, only applications that check ownership fail.
+  if (user !== null && user !== '12345') return finding(canChown ? 'risk' : 'block', { found: 'all', user });
+  return canChown ? passed({ found: owner }) : finding('block', { found: owner });
 }
 
 export function evaluateSyncLatency(ms: number | null): Outcome {

@@ -1,6 +1,6 @@
 #!/bin/bash
 # `mount_export FOLDER` mounts an NFS export there by whatever this kernel has: mount.nfs where it is installed, else the kernel's own client, which
-# takes the address of the server as an option. Without lockd of its own (no rpc.statd) version 3 is mounted without locks.
+# takes the address of the server as an option. Version 3 locks need rpc.statd, and mount.nfs to start it.
 : "${server?the name or address of the server}"
 : "${path?of the export}"
 : "${version?3, 4, 4.1 or 4.2}"
@@ -9,7 +9,7 @@ mount_export() {
   grep -qE '[[:space:]]nfs4?$' /proc/filesystems || modprobe -n -q nfs 2> /dev/null || { echo no-client; exit 0; }
   local options=vers=$version,soft,timeo=50,retrans=1 address
   # shellcheck disable=SC2034 # read by those who call this
-  if [ "$version" = 3 ] && ! command -v rpc.statd > /dev/null; then locks=no options+=,nolock; fi
+  if [ "$version" = 3 ] && ! type mount.nfs rpc.statd &> /dev/null; then locks=no options+=,nolock; fi
   if command -v mount.nfs > /dev/null; then
     timeout -k 1 20 mount -t nfs -o "$options" "$server:$path" "$1"
   else
