@@ -80,6 +80,20 @@ test('cluster.provisioner: identifies local-path by image and a CSI driver by ar
   ).toMatchObject({ state: 'passed' });
 });
 
+const nfsImage = 'registry.k8s.io/sig-storage/nfs-subdir-external-provisioner:v4.0.2';
+const localImage = 'rancher/local-path-provisioner:v0.0.30';
+test.each([
+  [nfs, 'nobody', { image: nfsImage, env: [{ name: 'PROVISIONER_NAME', value: 'cluster.local/other' }] }],
+  ['fuseim.pri/ifs', 'nobody', { image: nfsImage, env: [{ name: 'PROVISIONER_NAME', value: 'slipway.io/nfs' }] }],
+  ['rancher.io/local-path', 'nobody', { image: localImage, args: ['--provisioner-name', 'cluster.local/ssd'] }],
+  ['rancher.io/local-path', 'nobody', { image: localImage, args: ['--provisioner-name=cluster.local/ssd'] }],
+  [nfs, 'none', { image: nfsImage, envFrom: [{ configMapRef: { name: 'settings' } }] }],
+])('cluster.provisioner: matches by image only if the pod has no other name (%s, %s)', (name, problem, container) => {
+  const pods = [podOn('node-1', 'other', { containers: [{ name: 'main', ...container }] })];
+  const outcome = clusterCheckOutcome('cluster.provisioner', { storageClasses: [ofClass(name)], pods }, context());
+  expect(outcome).toMatchObject({ values: { problem } });
+});
+
 test('cluster.provisioner: reports a long-pending claim unless the class uses WaitForFirstConsumer', () => {
   const claim: V1PersistentVolumeClaim = {
     metadata: { name: 'data', creationTimestamp: new Date(Date.now() - 600_000) },

@@ -52,7 +52,7 @@ const standard = clusterCheck({
   },
 });
 
-/** Provisioners whose pods can be identified only by image. */
+/** Identifies pods that use a default provisioner name, or read it from a ConfigMap. */
 const byImage: [RegExp, RegExp][] = [
   [/^rancher\.io\/local-path$/, /local-path-provisioner/],
   [/^(cluster\.local\/|k8s-sigs\.io\/|fuseim\.pri\/).*/, /nfs-(subdir-external|client)-provisioner/],
@@ -67,10 +67,12 @@ function isProvisioner({ spec }: V1Pod, provisioner: string): boolean {
       ...(container.args ?? []),
       ...(container.env ?? []).map((env) => env.value ?? ''),
     ];
-    return (
-      texts.some((text) => text === provisioner || text.endsWith(`=${provisioner}`)) ||
-      image?.test(container.image ?? '') === true
-    );
+    if (texts.some((text) => text === provisioner || text.endsWith(`=${provisioner}`))) return true;
+    // Several provisioners can run the same image, and each serves only the name that it was given.
+    const hasOtherName =
+      container.env?.some(({ name, value }) => name === 'PROVISIONER_NAME' && value) ||
+      texts.some((text) => /^--provisioner-name(=|$)/.test(text));
+    return !hasOtherName && image?.test(container.image ?? '') === true;
   });
 }
 
