@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { reopenPlatform, savePlatformForReuse } from './recovery/kept';
 import { testSnapshotBackups } from './recovery/snapshot-backup';
 import { type RunningConsole, startConsole } from './testing/console';
-import { allowForEmulation, retryingTimeouts } from './testing/emulated';
+import { allowForEmulation, applyOverrides, retryingTimeouts } from './testing/emulated';
 import {
   createOwner,
   field,
@@ -14,15 +14,7 @@ import {
   waitForSave,
 } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
-import {
-  applyOverrides,
-  becomesHealthy,
-  deleteReplica,
-  longhorn,
-  ofVolume,
-  volumeOf,
-  workers,
-} from './testing/longhorn';
+import { becomesHealthy, deleteReplica, longhorn, ofVolume, volumeOf, workers } from './testing/longhorn';
 import { screenshotVariants } from './testing/looks';
 import { expectAsModelled } from './testing/model';
 import { reviewRemoval, startRemoval } from './testing/operations';
@@ -89,7 +81,7 @@ installTest('installs Longhorn and verifies it on both workers', async () => {
   await waitForSave(page);
   await allowForEmulation(page);
   await started();
-  await applyOverrides('longhorn');
+  await applyOverrides('emulated', 'longhorn');
   await installed();
   await statefulWriter.prepare();
   await expectStorageStatus(page, plan, 'Up');

@@ -1,22 +1,11 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { newModuleSettings } from '@/lib/plan/new-choice';
-import type { Plan } from '@/lib/plan/schema';
 import { scriptFile } from '@/lib/text/script-file';
 import { type Application, loginOf, signIn } from './smoke/ready';
-import { lowerCpuRequests } from './smoke/storage';
-import { changePlan } from './testing/change-plan';
-import { type RunningConsole, startConsole } from './testing/console';
-import { retryingTimeouts } from './testing/emulated';
-import { createOwner, install, planAddress, planForMachines, review } from './testing/journey';
-import { type LabFacts, lab } from './testing/lab';
-import { applyOverrides, becomesHealthy, deleteReplica, longhorn, volumeOf, workers } from './testing/longhorn';
-import {
-  applicationVip,
-  bundleWithRainbond,
-  planRainbond,
-  startMysql,
-  waitForRainbondInstall,
-} from './testing/rainbond';
+import { lab } from './testing/lab';
+import { becomesHealthy, deleteReplica, longhorn, volumeOf, workers } from './testing/longhorn';
+import { installMixedCluster, type MixedCluster, planMixedCluster, startMixedHosts } from './testing/mixed-cluster';
+import { applicationVip } from './testing/rainbond';
 import { slowPollOptions } from './testing/volume-writer';
 
 /**
@@ -27,50 +16,21 @@ test.describe.configure({ mode: 'serial', timeout: 120 * 60_000 });
 test.skip(!process.env.LAB_LONGHORN, 'runs as a scenario: see e2e/scenarios.ts');
 
 const word = `written-${Date.now()}`;
-let facts: LabFacts;
-let database = '';
-let running: RunningConsole;
-let page: Page;
+let cluster: MixedCluster;
 let planId = '';
 let shop: Application;
 let volume = '';
 
 test.beforeAll(async ({ browser }) => {
   test.setTimeout(15 * 60_000);
-  await bundleWithRainbond('longhorn');
-  await lab.run('down');
-  await lab.run('up', 'node1');
-  [database, running] = await Promise.all([startMysql(), startConsole(), lab.run('vm', '--images', ...workers)]);
-  facts = await lab.facts(3);
-  page = await browser.newPage();
-  await createOwner(page, running.ownerLink);
+  cluster = await startMixedHosts(browser, 'longhorn', workers);
 });
-test.afterAll(() => lab.end(running, page));
-
-/** Configures Longhorn with settings light enough for emulated workers. */
-function withLonghorn(plan: Plan): void {
-  const env = ['HUB', 'MINIO'].map((name) => ({ name: `${name}_DATA_STORAGE_REQUEST`, value: '1' }));
-  plan.hosts[0]?.roles.push('gateway', 'build');
-  plan.storage = Object.assign(newModuleSettings('storage', 'longhorn'), { replicas: 2 });
-  Object.assign(plan.kubernetes, {
-    fastFailover: false,
-    metricsServer: false,
-    auditLog: false,
-    applicationFailoverSeconds: 240,
-  });
-  Object.assign(plan.rainbond, { replicas: 1, consoleReplicas: 1, values: JSON.stringify({ operator: { env } }) });
-}
+test.afterAll(() => lab.end(cluster?.running, cluster?.page));
 
 test('one run installs and verifies Longhorn and Rainbond', async () => {
-  await planForMachines(page, facts);
-  planId = planAddress(page).split('/').at(-1) ?? '';
-  await planRainbond(page, facts, database);
-  await changePlan(page, withLonghorn);
-  await review(page);
-  await install(page);
-  await applyOverrides('longhorn', 'mixed-cluster');
-  await lowerCpuRequests();
-  await retryingTimeouts(page, () => waitForRainbondInstall(page, 110));
+  const storage = Object.assign(newModuleSettings('storage', 'longhorn'), { replicas: 2 });
+  planId = (await planMixedCluster(cluster, storage)).split('/').at(-1) ?? '';
+  await installMixedCluster(cluster, 'longhorn');
 });
 
 test('Rainbond’s claims are on Longhorn, sized by the plan’s values or from the disks', async () => {
@@ -88,6 +48,7 @@ test('Rainbond’s claims are on Longhorn, sized by the plan’s values or from 
 });
 
 test('an application writes to a volume that has a replica on each worker', async () => {
+  const { facts, page, running } = cluster;
   const rainbond = await signIn(applicationVip(facts), await loginOf(page, running.url, planId));
   shop = await rainbond.deploy('shop', { timeoutMs: slowPollOptions.timeout });
   await expect(() => shop.write(word)).toPass(slowPollOptions);

@@ -1,5 +1,7 @@
+import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { changePlan } from './change-plan';
+import { lab } from './lab';
 import { failureOf } from './run-log';
 import { slowPollOptions } from './volume-writer';
 
@@ -10,6 +12,14 @@ export const allowForEmulation = (page: Page) =>
   changePlan(page, ({ kubernetes }) =>
     Object.assign(kubernetes, { metricsServer: false, applicationFailoverSeconds: 240 }),
   );
+
+/** Applies manifests from lab/overrides as soon as the Kubernetes API responds. */
+export async function applyOverrides(...names: string[]): Promise<void> {
+  for (const name of names) {
+    const policies = await readFile(`lab/overrides/${name}.yaml`, 'utf8');
+    await expect(() => lab.apply('node1', policies)).toPass(slowPollOptions);
+  }
+}
 
 /**
  * Pods can take longer to start than a step waits. The first such timeout is retried; any other failure fails the test.

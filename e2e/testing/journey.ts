@@ -234,11 +234,12 @@ export async function planForLab(page: Page, facts: LabFacts, name = 'lab'): Pro
   await overridesAndArtifacts(page, facts);
 }
 
-/** Like `planForLab`, but node2 and node3 are workers on single-CPU virtual machines. */
+/** Like `planForLab`, but all hosts except node1 are workers on single-CPU virtual machines. */
 export async function planForMachines(page: Page, facts: LabFacts): Promise<void> {
   await planForLab(page, facts);
   await openStep(page, 'Hosts');
-  await setRoles(page, { node1: ['control plane', 'etcd'], node2: ['worker'], node3: ['worker'] });
+  const workers = facts.hosts.slice(1).map(({ name }) => [name, ['worker']]);
+  await setRoles(page, { node1: ['control plane', 'etcd'], ...Object.fromEntries(workers) });
   await acceptRisk(page, 'Found: 1. Expected', 'Emulated machines are faster with one');
 }
 

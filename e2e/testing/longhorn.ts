@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import { lab } from './lab';
 import { slowPollOptions } from './volume-writer';
@@ -8,14 +7,6 @@ import { slowPollOptions } from './volume-writer';
 export const workers = ['node2', 'node3'];
 
 export const longhorn = (args: string) => lab.kubectl('node1', `-n longhorn-system ${args}`);
-
-/** Applies manifests from lab/overrides as soon as the Kubernetes API responds. */
-export async function applyOverrides(...names: string[]): Promise<void> {
-  for (const name of names) {
-    const policies = await readFile(`lab/overrides/${name}.yaml`, 'utf8');
-    await expect(() => lab.apply('node1', policies)).toPass(slowPollOptions);
-  }
-}
 
 /** @param claim a PVC name in the default namespace, or kubectl arguments that select the PVC */
 export const volumeOf = async (claim: string) =>

@@ -29,7 +29,7 @@ const suffix = 'apps.lab.example';
 export const realRainbond = Boolean(process.env.LAB_RAINBOND_SOURCE);
 
 /** Builds the lab's bundle and logs whether it has the real Rainbond or the stand-in. */
-export async function bundleWithRainbond(more: 'mysql' | 'ceph' | 'longhorn'): Promise<void> {
+export async function bundleWithRainbond(more: 'mysql' | 'ceph' | 'longhorn' | 'nfs'): Promise<void> {
   console.log(realRainbond ? 'Rainbond: the real one, from LAB_RAINBOND_SOURCE' : 'Rainbond: the stand-in');
   await lab.run('bundle', realRainbond ? 'real' : 'standin', more);
 }

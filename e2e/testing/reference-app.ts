@@ -32,11 +32,13 @@ async function pushImages(entry: string, node: string): Promise<void> {
  * application can read its database.
  *
  * @param node a lab control plane
+ * @param timeout in ms, for each stage
  */
 export async function deployReferenceApp(
   rainbond: RainbondConsole,
   entry: string,
   node = 'node1',
+  timeout = patiently.timeout,
 ): Promise<ReferenceApp> {
   await pushImages(entry, node);
   const password = 'reference';
@@ -64,8 +66,8 @@ export async function deployReferenceApp(
     web: `service_alias=${web.alias}`,
   };
   try {
-    await Promise.all([database.deploy(), web.deploy().then(() => web.scale(2))]);
-    await expectOrders(entry, app, []);
+    await Promise.all([database.deploy(timeout), web.deploy(timeout).then(() => web.scale(2))]);
+    await expect.poll(() => readOrders(entry, app).catch(String), { ...patiently, timeout }).toEqual([]);
   } catch (error) {
     for (const command of ['get pods,pvc -o wide', `logs -l ${app.database} --all-containers --tail=20`])
       console.log(await lab.kubectl(node, command).catch(String));
@@ -85,9 +87,6 @@ export async function readOrders(entry: string, { host }: ReferenceApp): Promise
 }
 
 const patiently = { timeout: 300_000, intervals: [1000] };
-
-const expectOrders = (entry: string, app: ReferenceApp, ids: number[]): Promise<void> =>
-  expect.poll(() => readOrders(entry, app).catch(String), patiently).toEqual(ids);
 
 /** Commits orders with consecutive IDs starting at `first`. These IDs must not exist in the database yet. */
 export const startOrdering = (entry: string, app: ReferenceApp, first = 0): Writer =>
