@@ -39,6 +39,7 @@ const longhorn = [
   'lib/modules/storage/longhorn/**',
   'lib/runbook/golden/{first-template/out/longhorn*,scripts/modules/storage/longhorn/**}',
 ];
+const mixedCluster = ['e2e/testing/mixed-cluster.ts', 'lab/overrides/{emulated,mixed-cluster}.yaml'];
 /** Under emulation, installing the client's dependencies takes eight minutes. */
 const withNfsClient = { LAB_VM_PACKAGES: 'nfs-common' };
 
@@ -424,7 +425,18 @@ export const scenarios: Scenario[] = [
     env: withNfsClient,
     needs: ['longhorn'],
     minutes: 60,
-    paths: [...longhorn, 'lab/overrides/{longhorn,mixed-cluster}.yaml'],
+    paths: [...longhorn, ...mixedCluster, 'lab/overrides/longhorn.yaml'],
+  },
+  {
+    name: 'rainbond-on-nfs',
+    about:
+      'wrong exports in preflight; Rainbond and the reference application on external NFS; a volume’s backup and restore',
+    command: spec('rainbond-on-nfs'),
+    env: withNfsClient,
+    needs: ['nfs-provisioner'],
+    minutes: 35,
+    golden: ['external-nfs'],
+    paths: [...mixedCluster, 'lib/modules/storage/external-nfs/checks{.ts,/**}', 'lab/services/nfs'],
   },
   {
     name: 'nfs',

@@ -1,0 +1,169 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, test } from '@playwright/test';
+import { storageSchema } from '@/lib/plan/schema';
+import { findDatabase } from './recovery/database';
+import { reopenPlatform, savePlatformForReuse } from './recovery/kept';
+import type { Platform } from './recovery/platform';
+import { loginOf, signIn } from './smoke/ready';
+import { lab } from './testing/lab';
+import { saveScreenshot } from './testing/looks';
+import { installMixedCluster, planMixedCluster, startMixedHosts } from './testing/mixed-cluster';
+import { planApi } from './testing/plan-api';
+import { runPreflight } from './testing/preflight';
+import { applicationVip, mysql } from './testing/rainbond';
+import { addOrder, deployReferenceApp, type ReferenceApp, readOrders } from './testing/reference-app';
+import { slowPollOptions } from './testing/volume-writer';
+
+/**
+ * Tests Rainbond on an external NFS server, with the real provisioner. NFS-Ganesha runs beside MySQL, and the mixed
+ * cluster has one emulated worker.
+ */
+test.describe.configure({ mode: 'serial', timeout: 120 * 60_000 });
+test.skip(!process.env.LAB_NFS_PROVISIONER, 'runs as a scenario: see e2e/scenarios.ts');
+
+/** The plan URL of a cluster left running by SLIPWAY_E2E_KEEP. */
+const kept = process.env.SLIPWAY_E2E_PLAN;
+const worker = 'node2';
+const server = mysql.node;
+const exported = '/srv/lab-nfs';
+
+/** `backups` is the backup target's folder, and `committed` has the orders in the backup. */
+type State = { installed?: true; orders: ReferenceApp; backups?: string; committed: number[] };
+let state = {} as State;
+let platform: Platform;
+let plan = kept ?? '';
+
+const api = () => planApi(platform.page, plan);
+const entry = () => applicationVip(platform.facts);
+const serve = (configuration: string) => lab.run('service', server, 'nfs', configuration);
+const onServer = async (command: string) => (await lab.ssh(server, `cd ${exported} && ${command}`)).trim();
+
+/** Reruns the NFS checks, and returns the worker's results by check. */
+async function nfsResults() {
+  const results = await runPreflight(platform.page, ['nfs.mount']);
+  return Object.fromEntries(results.filter(({ host }) => host === worker).map((each) => [each.check, each]));
+}
+
+async function allOrders(): Promise<number[]> {
+  let ids: number[] = [];
+  await expect(async () => {
+    ids = await readOrders(entry(), state.orders);
+  }).toPass(slowPollOptions);
+  return ids;
+}
+
+/** A request that timed out may have been committed, so each attempt uses a new ID. */
+const commitOrder = () => expect(() => addOrder(entry(), state.orders, Date.now())).toPass(slowPollOptions);
+
+async function expectPostgresOwnsItsFiles(): Promise<void> {
+  const folder = `${(await findDatabase(platform.facts)).volume.replace('/', '-')}-pvc-*`;
+  expect(await onServer(`stat -c '%u:%g %a' ${folder} ${folder}/global/pg_control`)).toBe('999:999 700\n999:999 600');
+}
+
+test.beforeAll(async ({ browser }) => {
+  test.setTimeout(25 * 60_000);
+  if (kept) {
+    ({ platform, state } = await reopenPlatform<State>(browser, kept));
+    return;
+  }
+  const cluster = await startMixedHosts(browser, 'nfs', [worker]);
+  platform = cluster;
+  const storage = storageSchema.parse({ kind: 'external-nfs', server: cluster.serviceAddress, path: exported });
+  [plan] = await Promise.all([planMixedCluster(cluster, storage), serve('good')]);
+  console.log(`SLIPWAY_E2E_PLAN=${plan} SLIPWAY_DATA=${platform.running.dataDir}`);
+});
+test.afterEach(async () => {
+  if (kept || process.env.SLIPWAY_E2E_KEEP) await savePlatformForReuse(platform, state);
+});
+test.afterAll(async () => {
+  if (kept || process.env.SLIPWAY_E2E_KEEP) return;
+  await lab.end(platform?.running, platform?.page);
+  if (state.backups) await rm(state.backups, { recursive: true });
+});
+
+test('preflight names root_squash and other wrong exports, without mount.nfs', { tag: '@preflight' }, async () => {
+  test.skip(Boolean(state.installed));
+  const { page } = platform;
+  // A plan's first preflight runs every check, and may reach its deadline before the NFS checks.
+  await runPreflight(page);
+  await lab.ssh(worker, 'mv /sbin/mount.nfs /root/');
+  try {
+    for (const [configuration, check, values] of [
+      ['other-client', 'nfs.mount', { problem: 'notExported' }],
+      ['read-only', 'nfs.mount', { problem: 'readOnly' }],
+      ['all-squash', 'nfs.squash', { found: 'all' }],
+      ['root-squash', 'nfs.squash', { found: 'denied' }],
+    ] as const) {
+      await serve(configuration);
+      expect((await nfsResults())[check], configuration).toMatchObject({ severity: 'block', values });
+    }
+    await page.goto(`${plan}/review`);
+    await expect(page.getByText(/denies root access \(root_squash/).first()).toBeVisible({ timeout: 120_000 });
+    await saveScreenshot(page, 'lab-nfs-root-squash');
+  } finally {
+    await lab.ssh(worker, 'mv /root/mount.nfs /sbin/');
+    await serve('good');
+  }
+  expect(await nfsResults()).toMatchObject({ 'nfs.mount': { state: 'passed' }, 'nfs.squash': { state: 'passed' } });
+  expect(await onServer('ls -A')).toBe('');
+});
+
+test('one run installs the provisioner and Rainbond', async () => {
+  test.skip(Boolean(state.installed));
+  await installMixedCluster(platform);
+  state.installed = true;
+});
+
+test('Rainbond’s claims are folders in the export', async () => {
+  const folders = await onServer('ls -d rbd-system-*');
+  expect(folders.replace(/^rbd-system-|-pvc-.*/gm, '').split('\n')).toEqual([
+    'data-rbd-monitor-0',
+    'minio-data-minio-0',
+    'rbd-app-ui-data',
+    'rbd-hub',
+  ]);
+  expect(await onServer('find rbd-system-rbd-hub-* -type f -print -quit')).not.toBe('');
+});
+
+test('the reference application’s non-root PostgreSQL stores its data on the server', async () => {
+  const { page, running } = platform;
+  const rainbond = await signIn(entry(), await loginOf(page, running.url, path.basename(plan)));
+  state.orders ??= await deployReferenceApp(rainbond, entry(), 'node1', slowPollOptions.timeout);
+  await commitOrder();
+  await expectPostgresOwnsItsFiles();
+});
+
+test('a backup pauses PostgreSQL, and skips the provisioner’s claim', { tag: '@backup' }, async () => {
+  const { volume } = await findDatabase(platform.facts);
+  await api().idle();
+  state.backups ??= await mkdtemp(path.join(tmpdir(), 'slipway-e2e-backups-'));
+  await api().send('PUT', 'backups/target', { target: { kind: 'folder', path: state.backups } });
+  await api().send('PUT', 'backups/schedule', { schedule: null });
+  await api().send('PUT', `backups/volumes/${volume}`, { method: 'pause', pauseSeconds: 600 });
+  state.committed = await allOrders();
+  const run = await api().start('back-up-platform');
+  await run.endsAs('succeeded');
+
+  const log = await run.log();
+  const { backups } = await api().send<{ backups: object[] }>('GET', 'backups');
+  expect(backups[0], log).toMatchObject({ partial: false });
+  const { volumes } = await api().send<{ volumes: { namespace: string; claim: string }[] }>('GET', 'backups/volumes');
+  const saved = volumes.find(({ namespace, claim }) => `${namespace}/${claim}` === volume);
+  expect(saved, log).toMatchObject({ last: { method: 'paused' } });
+  expect(volumes.map(({ namespace }) => namespace)).not.toContain('slipway-storage');
+});
+
+test('a restore returns the saved orders, with the files’ owners and modes', { tag: '@backup' }, async () => {
+  const { volume } = await findDatabase(platform.facts);
+  await commitOrder();
+  await (await api().start('restore-volume', { volume })).endsAs('succeeded');
+  expect(await allOrders()).toEqual(state.committed);
+  await expectPostgresOwnsItsFiles();
+  await commitOrder();
+
+  await (await api().start('finish-volume-restore')).endsAs('succeeded');
+  // The provisioner archives the safety copy's folder.
+  await expect.poll(() => onServer('find archived-* -maxdepth 1 -name PG_VERSION'), slowPollOptions).not.toBe('');
+});
