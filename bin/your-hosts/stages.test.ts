@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { stages, takeBackup } from './stages';
 import { testSession } from './testing';
 
@@ -60,4 +60,14 @@ test('an incomplete drill fails although its run succeeded, and is repeated by t
   const session = await sessionFor('drill', { 'GET /../runs/new/drill-report?format=json': report });
   await expect(stages.drill(session)).rejects.toThrow('didn’t pass');
   expect(session.progress.runId).toBeUndefined();
+});
+
+test('a drill that ended before the predicted failover is repeated once with a longer fault', async () => {
+  const probes = [{ probe: 'volume', result: 'too-short', downtime: 170 }];
+  const report = { result: 'incomplete', measurements: [{ probes }], href: '' };
+  const session = await sessionFor('drill', { 'GET /../runs/new/drill-report?format=json': report });
+  const send = vi.spyOn(session.api, 'send');
+  await expect(stages.drill(session)).rejects.toThrow('didn’t pass');
+  const previews = send.mock.calls.flatMap(([, path, body]) => (path.endsWith('/preview') ? [body] : []));
+  expect(previews).toMatchObject([{ form: { minutes: '3' } }, { form: { minutes: '8' } }]);
 });

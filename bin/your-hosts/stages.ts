@@ -53,8 +53,12 @@ async function deploy(session: Session): Promise<void> {
 
 async function drill(session: Session): Promise<void> {
   const { api, progress, options, translate } = session;
+  // Storage failover can take most of 3 minutes or longer, which makes the short drill inconclusive.
+  const wasTooShort = () => progress.drill.some(({ probes }) => probes.some(({ result }) => result === 'too-short'));
+  const long = wasTooShort();
+  const form = { only: options['drill-hosts'] ?? '', minutes: long ? '8' : '3', accept: 'yes' };
   // Slipway refuses a drill until the cluster has all its redundancy.
-  await retry(session, () => startOperation(session, 'drill', { only: options['drill-hosts'] ?? '', accept: 'yes' }));
+  await retry(session, () => startOperation(session, 'drill', form));
   const failure = await finishOperation(session).catch((error: Error) => error);
   // This route is outside /api/v1.
   const report = await api.get<Drill>(`/../runs/${progress.runId}/drill-report?format=json`);
@@ -62,6 +66,7 @@ async function drill(session: Session): Promise<void> {
   if (failure) throw failure;
   if (report.result !== 'passed') {
     progress.runId = undefined;
+    if (report.result === 'incomplete' && !long && wasTooShort()) return drill(session);
     throw new Error(translate('cli.yourHosts.drillFailed', { url: api.url + report.href }));
   }
   await expectRows(session, rowsAtDrill);
