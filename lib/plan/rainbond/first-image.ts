@@ -20,10 +20,12 @@ export function firstImage(plan: Plan) {
     offline: (internetAccessOf(plan) ?? assumedInternetAccess(plan)).kind === 'none',
     save: [`docker pull ${example}`, `docker save -o image.tar ${example}`],
     push: [
-      `${ctr} import image.tar`,
+      // Docker 25 and later save OCI manifests, which registry 2.6 rejects. Without oci-layout, containerd creates a
+      // Docker manifest instead.
+      'mkdir -p image-files && tar -xf image.tar -C image-files --exclude oci-layout',
+      `tar -cf - -C image-files . | ${ctr} import --local --compress-blobs -`,
       ...(external ? [] : [showPassword]),
-      // The archive has one platform, but its index may list all of them.
-      `${ctr} push --local --platform "linux/$(uname -m)" --hosts-dir /etc/containerd/certs.d${login} ${quote(name)} docker.io/library/${example}`,
+      `${ctr} push --local --hosts-dir /etc/containerd/certs.d${login} ${quote(name)} docker.io/library/${example}`,
     ],
   };
 }
