@@ -13,8 +13,8 @@ const table: readonly [readonly Grade[], string][] = [
     leftover.k8s leftover.kubelet leftover.etcd leftover.cni leftover.rke2 leftover.k3s leftover.longhorn leftover.ceph
     etc-hosts.valid etc-hosts.registry mac.unique
     nic.ip route.default net.matrix port.pair ip.collision net.mtu netns.podsvc vip.free vip.vrid vip.vrrp
-    lb.client mysql.reach mysql.login mysql.readonly mysql.privileges
-    registry.reach registry.scheme registry.login registry.push registry.pull
+    lb.client mysql.reach mysql.login mysql.password mysql.readonly mysql.privileges
+    registry.reach registry.scheme registry.login registry.password registry.push registry.pull
     nfs.ports nfs.versions nfs.mount etcd.health
     bundle.sha256 packages.available egress images.available chart.repository proxy.valid proxy.bypass
     api.reach api.permissions cluster.storageclass node.address node.hostname node.runtime node.ports`,

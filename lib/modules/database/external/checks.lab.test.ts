@@ -54,7 +54,7 @@ describe.runIf(labTestsEnabled)('external MySQL checks on lab hosts', () => {
     expect(wrong.map(({ check, outcome }) => [check, outcome.state, outcome.values])).toEqual(
       context().plan.hosts.map(() => ['mysql.replica', 'not-run', { what: 'replication-privilege' }]),
     );
-    expect(run.outcomes).toHaveLength(9 * context().plan.hosts.length);
+    expect(run.outcomes).toHaveLength(10 * context().plan.hosts.length);
     expect(await tables()).toBe('');
   }, 40_000);
 

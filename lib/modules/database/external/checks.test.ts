@@ -1,3 +1,4 @@
+import { expect, test } from 'vitest';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { databaseSchema } from '@/lib/plan/schema';
 import { finding, passed } from '@/lib/preflight/check';
@@ -6,6 +7,7 @@ import probes from './checks';
 import {
   evaluateCharset,
   evaluateDatabases,
+  evaluateMysqlPassword,
   evaluateMysqlVersion,
   evaluateQueryLatency,
   evaluateReadOnly,
@@ -28,8 +30,17 @@ const databases = (more: Partial<ObservedDatabase>) =>
   evaluateDatabases({ console: db('console', more), region: db('region') }, 'rainbond');
 const reach = (found: string) => ({ where: 'db:3306', found });
 
+const older = samplePlan((made) => withRainbond(made, '5.17'));
+
+test('mysql.password: whitespace blocks only Rainbond 5.17', () => {
+  expect(evaluateMysqlPassword('a b', older)).toMatchObject({ severity: 'block', values: { problem: 'whitespace' } });
+  expect(evaluateMysqlPassword('a b', plan).state).toBe('passed');
+  expect(evaluateMysqlPassword('a$$', plan)).toMatchObject({ severity: 'block', values: { problem: 'expanded' } });
+});
+
 testTexts(probes, {
   'mysql.reach': [passed(reach('none')), finding('block', reach('Connection refused'))],
+  'mysql.password': ['a', 'a$$', 'a b'].map((password) => evaluateMysqlPassword(password, older)),
   'mysql.login': [passed({ user: 'u', ...reach('none') }), finding('block', { user: 'u', ...reach('Access denied') })],
   'mysql.version': ['8.0.1', '5.6.1', '10.11.6-MariaDB'].map((found) => evaluateMysqlVersion(found, '', plan)),
   'mysql.readonly': [evaluateReadOnly([]), evaluateReadOnly(['read_only'])],

@@ -3,6 +3,7 @@ import { finding, notRun, type Outcome, type ProbeCheck, passed } from '@/lib/pr
 import { runsPods } from '@/lib/preflight/checks/applies';
 import type { Probe, ProbeSession } from '@/lib/preflight/probe';
 import { onEach, type ReportOutcome, runServiceChecks, textOf } from '@/lib/preflight/probes/services/answer';
+import { podPasswordByHand, podPasswordSource } from '@/lib/preflight/probes/services/pod-password';
 import { checksOf } from '@/lib/preflight/probes/services/probe-check';
 import { connectFromHost, NoConnection } from '@/lib/preflight/probes/services/reach';
 import { quote } from '@/lib/text/quote';
@@ -10,6 +11,7 @@ import { isRefusal, MysqlClient } from './checks/client';
 import {
   evaluateCharset,
   evaluateDatabases,
+  evaluateMysqlPassword,
   evaluateMysqlVersion,
   evaluateQueryLatency,
   evaluateReadOnly,
@@ -48,6 +50,7 @@ const mysqlChecks: ProbeCheck[] = [
     'MySQL grants are per client host',
     ask(() => 'SELECT CURRENT_USER()'),
   ),
+  check('mysql.password', podPasswordSource, podPasswordByHand),
   check(
     'mysql.version',
     'Rainbond: MySQL 5.7 or 8.0; Rainbond 6.x: 8.0 and later',
@@ -143,6 +146,7 @@ async function look(
     say('mysql.login', notRun('incomplete', { what: secret ? 'user' : 'credential' }));
     return 'mysql.login';
   }
+  say('mysql.password', evaluateMysqlPassword(secret.password, session.context.plan));
   let client: MysqlClient;
   try {
     client = await MysqlClient.login(stream, { user, password: secret.password });

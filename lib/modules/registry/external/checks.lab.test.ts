@@ -44,7 +44,7 @@ describe.runIf(labTestsEnabled)('external registry checks on lab hosts', () => {
   test('registry: passes from every host with a private CA, and leaves no tags or layer links', async () => {
     const run = await look();
     expect(run.outcomes.filter(({ outcome }) => outcome.state !== 'passed')).toEqual([]);
-    expect(run.outcomes).toHaveLength(7 * context().plan.hosts.length);
+    expect(run.outcomes).toHaveLength(8 * context().plan.hosts.length);
     expect(await links()).not.toMatch(/tags|_layers/);
   }, 240_000);
 

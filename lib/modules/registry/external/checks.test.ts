@@ -1,4 +1,5 @@
 import { finding, passed } from '@/lib/preflight/check';
+import { evaluatePodPassword } from '@/lib/preflight/probes/services/pod-password';
 import { testTexts } from '@/lib/preflight/probes/services/testing';
 import probes from './checks';
 import { evaluateRegistryTls, evaluateThroughput } from './checks/judge';
@@ -21,6 +22,7 @@ testTexts(probes, {
     certificate(90, 'X'),
     certificate(90, null, 'other'),
   ],
+  'registry.password': ['a', 'a$$'].map(evaluatePodPassword),
   'registry.login': [
     passed({ user: 'u', where: 'hub', status: 200 }),
     finding('block', { user: 'u', where: 'hub', status: 401 }),

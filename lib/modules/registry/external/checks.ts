@@ -3,6 +3,11 @@ import { finding, notRun, type Outcome, type ProbeCheck, passed } from '@/lib/pr
 import type { Probe, ProbeSession } from '@/lib/preflight/probe';
 import { onEach, type ReportOutcome, runServiceChecks, textOf } from '@/lib/preflight/probes/services/answer';
 import { httpRequestOverStream } from '@/lib/preflight/probes/services/http-over';
+import {
+  evaluatePodPassword,
+  podPasswordByHand,
+  podPasswordSource,
+} from '@/lib/preflight/probes/services/pod-password';
 import { NoConnection } from '@/lib/preflight/probes/services/reach';
 import { RegistryClient } from '@/lib/preflight/probes/services/registry-client';
 import { quote } from '@/lib/text/quote';
@@ -41,6 +46,7 @@ const registryChecks: ProbeCheck[] = [
     },
   ),
   check('registry.login', 'OCI distribution: GET /v2/', curl('-si ')),
+  check('registry.password', podPasswordSource, podPasswordByHand),
   check('registry.delete', 'OCI distribution: DELETE by digest', curl('-si ', '/v2/NAME/tags/list')),
   check(
     'registry.push',
@@ -106,6 +112,7 @@ async function look(
     say('registry.login', notRun('incomplete', { what: 'credential' }));
     return 'registry.login';
   }
+  say('registry.password', evaluatePodPassword(login?.password ?? ''));
   const client = new RegistryClient(base, verifiedOpener(session, host, ca), login);
   const user = login?.user ?? 'anonymous';
   const hello = await client.ask('GET', '/v2/', {}, session.signal);

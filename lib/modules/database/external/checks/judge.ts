@@ -1,5 +1,6 @@
 import type { Plan } from '@/lib/plan/schema';
 import { finding, notRun, type Outcome, passed } from '@/lib/preflight/check';
+import { evaluatePodPassword } from '@/lib/preflight/probes/services/pod-password';
 import { oldestMysql } from '../rules';
 
 /** Latency above which Rainbond's many small queries become noticeably slow. Chosen by Slipway; a LAN is below 1 ms. */
@@ -41,6 +42,12 @@ export function evaluateMysqlVersion(found: string, comment: string, plan: Plan)
   if (number < (oldest === '8.0' ? 800 : 507)) return finding('block', { ...values, problem: 'old' });
   const asPlanned = planned === '5.7' ? number === 507 : number >= 800;
   return asPlanned ? passed({ ...values, problem: 'none' }) : finding('warn', { ...values, problem: 'other' });
+}
+
+/** The entrypoints of the 5.17 console and API pass the password unquoted. */
+export function evaluateMysqlPassword(password: string, { rainbond }: Plan): Outcome {
+  const split = rainbond.kind === '5.17' && /[ \t\n]/.test(password);
+  return split ? finding('block', { problem: 'whitespace' }) : evaluatePodPassword(password);
 }
 
 export type ObservedDatabase = { name: string; exists: boolean; charset: string; tables: string[] };

@@ -38,7 +38,9 @@ export async function verifyMysqlPrivileges(
           `SELECT id FROM ${full}`,
           `ALTER TABLE ${full} ADD COLUMN more INT`,
           `CREATE INDEX word_index ON ${full} (word)`,
-          `UPDATE ${full} SET more = 2 WHERE id = 1`,
+          // Only the console's database, the first, has foreign keys. MySQL requires REFERENCES to create them.
+          ...(database === databases[0] ? [`ALTER TABLE ${full} ADD FOREIGN KEY (more) REFERENCES ${full} (id)`] : []),
+          `UPDATE ${full} SET word = 'changed' WHERE id = 1`,
           `DELETE FROM ${full} WHERE id = 1`,
           `DROP TABLE ${full}`,
         ].join('; '),
