@@ -5,9 +5,17 @@
 : "${image_host?the name of the image repository, or empty}"
 : "${domain?the domain of applications, or empty}"
 : "${probe_name?a name below that domain}"
-: "${inside_address?the address at which pods reach the gateway}"
+: "${inside_address?the IP address or DNS name at which pods reach the gateway}"
 
 . lib/runbook/wait-for.sh
+ipv4_of() { getent ahostsv4 "$1" 2>/dev/null | awk 'NR == 1 { print $1 }' || true; }
+# An A record can't contain a load balancer's name.
+gateway_ip() {
+  local found=$inside_address
+  [[ $found =~ ^[0-9.]+$ ]] || found=$(ipv4_of "$found")
+  [ -n "$found" ] || { echo "The load balancer $inside_address has no IPv4 address on this host. Add it to your DNS, or enter its IP address in the plan" >&2; return 1; }
+  echo "$found"
+}
 work=/run/slipway/rainbond-dns
 mkdir -p "$work"
 server=$(cluster_dns)
@@ -15,8 +23,8 @@ before=$(corefile) || { echo 'ConfigMap kube-system/coredns not found. Add the R
 blocks=
 if [ -n "$image_host" ] && { grep -q "^# slipway: $image_host ->" <<< "$before" || unknown "$image_host"; }; then
   # the host's own answer, when it has one; nothing is pulled from the other: images are brought to the hosts
-  address=$(getent ahostsv4 "$image_host" 2>/dev/null | awk 'NR == 1 { print $1 }') || true
-  address=${address:-$inside_address}
+  address=$(ipv4_of "$image_host")
+  [ -n "$address" ] || address=$(gateway_ip)
   echo "$image_host does not resolve in the cluster: adding a CoreDNS record for $address"
   blocks="$blocks# slipway: $image_host -> $address
 $image_host:53 {
@@ -28,12 +36,13 @@ $image_host:53 {
 "
 fi
 if [ -n "$domain" ] && { outdated || grep -q "^# slipway: \*\.$domain ->" <<< "$before" || unknown "$probe_name"; }; then
-  echo "*.$domain does not resolve in the cluster: adding a CoreDNS record for $inside_address"
+  address=$(gateway_ip)
+  echo "*.$domain does not resolve in the cluster: adding a CoreDNS record for $address"
   blocks="$blocks# slipway: *.$domain -> $inside_address
 $domain:53 {
     errors
     template IN A {
-        answer \"{{ .Name }} 60 IN A $inside_address\"
+        answer \"{{ .Name }} 60 IN A $address\"
     }
     template IN AAAA {
         rcode NOERROR

@@ -1,5 +1,9 @@
-import { expect, test } from 'vitest';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { expect, onTestFinished, test } from 'vitest';
 import { artifactsSchema, type Plan } from '@/lib/plan/schema';
+import { scriptFile } from '@/lib/text/script-file';
 import { namesToResolve, rainbondDns } from './dns';
 import { planWith, targetOf } from './testing';
 
@@ -23,4 +27,34 @@ test('retries DNS queries for online plans before pinning an address', () => {
   const questions = (plan: Plan) => /question <= (\d+)/.exec(rainbondDns(targetOf(plan))?.act ?? '')?.[1];
   expect(questions(planWith())).toBe('1');
   expect(questions(online)).toBe('3');
+});
+
+/** Runs the script in a cluster that resolves no name, on a host that resolves only lb.example. Prints the new Corefile. */
+function addRecords(inside_address: string) {
+  const folder = mkdtempSync(`${tmpdir()}/slipway-dns-`);
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const names = { image_host: 'hub.example', domain: 'apps.example', probe_name: 'a.apps.example', inside_address };
+  const script = `set -Eeuo pipefail
+cluster_dns() { :; }; corefile() { :; }; unknown() { :; }; names_resolve() { :; }; outdated() { false; }
+getent() { [ "$2" = lb.example ] && echo '10.0.0.9 STREAM lb.example'; }
+kubectl() { [[ $* != *'rollout status'* ]] || cat "$work/Corefile"; }
+${scriptFile('lib/runbook/rainbond/dns.act.sh', names).replace('/run/slipway', folder)}`;
+  return spawnSync('bash', ['-c', script], { encoding: 'utf8' });
+}
+
+test.each(['10.0.0.9', 'lb.example'])('the records for the entry %s contain its IP address', (entry) => {
+  const { stdout, status } = addRecords(entry);
+  expect(status).toBe(0);
+  expect(stdout).toContain('60 IN A 10.0.0.9"');
+  expect(stdout).toContain('10.0.0.9 hub.example');
+  // The next run compares this line with the plan.
+  expect(stdout).toContain(`# slipway: *.apps.example -> ${entry}\n`);
+});
+
+test('leaves CoreDNS unchanged if the load balancer’s name doesn’t resolve', () => {
+  expect(addRecords('other.example')).toMatchObject({
+    status: 1,
+    stdout: '',
+    stderr: expect.stringContaining('other.example has no IPv4 address'),
+  });
 });

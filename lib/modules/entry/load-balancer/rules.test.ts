@@ -1,7 +1,8 @@
 import { describe } from 'vitest';
 import { testRule } from '@/lib/plan/rules/testing';
+import { withRainbond } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
-import { planEntryBalancer } from './rules';
+import { planEntryBalancer, planEntryName } from './rules';
 
 describe('plan.entry.balancer', () => {
   const at = (address: string) => (plan: Plan) => {
@@ -26,6 +27,37 @@ describe('plan.entry.balancer', () => {
             values: { entry: 'api', found: '10.0.0.12', host: 'node-2' },
           },
         ],
+      },
+    ],
+  });
+});
+
+describe('plan.entry.name', () => {
+  const at =
+    (address: string, domainSuffix = 'apps.example') =>
+    (plan: Plan) => {
+      withRainbond(plan, '6.x', ({ rainbond }) => Object.assign(rainbond, { domainSuffix }));
+      plan.entry.application = { kind: 'load-balancer', address, declared: '' };
+    };
+  const nameOf = (length: number) => '.example'.padStart(length, 'a');
+  const path = 'entry.application.address';
+
+  testRule(planEntryName, {
+    accepted: [
+      { title: 'a name that fits in a label', plan: at(nameOf(63)) },
+      { title: 'an IP address without a domain', plan: at('10.0.0.9', '') },
+      { title: 'no address yet', plan: at('', '') },
+    ],
+    rejected: [
+      {
+        title: 'a longer name',
+        plan: at(nameOf(64)),
+        findings: [{ severity: 'block', path, values: { problem: 'long', found: nameOf(64) } }],
+      },
+      {
+        title: 'a name without a domain',
+        plan: at('lb.example', ''),
+        findings: [{ severity: 'warn', path, values: { problem: 'domain', found: 'lb.example' } }],
       },
     ],
   });

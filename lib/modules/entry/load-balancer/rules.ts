@@ -1,3 +1,5 @@
+import { isDnsName } from '@/lib/plan/network/host-name';
+import { looksNumeric } from '@/lib/plan/network/ipv4';
 import { labelOf } from '@/lib/plan/network/node-networks';
 import { type RuleFinding, rule } from '@/lib/plan/rule';
 
@@ -13,4 +15,17 @@ export const planEntryBalancer = rule('plan.entry.balancer', 'entry', ({ plan })
   });
 });
 
-export default [planEntryBalancer];
+/** Rainbond's operator stores the address in a label (`availableips`) of the Secrets that rbd-api needs to start. */
+const labelLength = 63;
+
+/** Rainbond expects an IP address as its entry, so a DNS name works only within limits. */
+export const planEntryName = rule('plan.entry.name', 'entry', ({ plan: { entry, rainbond } }): RuleFinding[] => {
+  if (entry.application.kind !== 'load-balancer' || rainbond.kind === 'none') return [];
+  const found = entry.application.address;
+  if (looksNumeric(found) || !isDnsName(found) || rainbond.values.includes('gatewayIngressIPs')) return [];
+  const path = 'entry.application.address';
+  if (found.length > labelLength) return [{ severity: 'block', path, values: { problem: 'long', found } }];
+  return rainbond.domainSuffix === '' ? [{ severity: 'warn', path, values: { problem: 'domain', found } }] : [];
+});
+
+export default [planEntryBalancer, planEntryName];
