@@ -15,9 +15,10 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const target = targetOf(planWith({ registry: { kind: 'built-in' } }));
 const password = 'ab12'.repeat(12);
+const externalLogin = JSON.stringify({ auths: { 'r.example': { username: 'robot$a', password: `it's "%s"\\` } } });
 
 /** Returns the script's cluster writes, one line per call, including standard input. */
-function written({ there = '', chart = 'kind: RainbondCluster' } = {}): string[] {
+function written({ there = '', chart = 'kind: RainbondCluster', of = target } = {}): string[] {
   const program = (name: string, text: string) =>
     writeFileSync(join(folder, name), `#!/bin/bash\n${text}`, { mode: 0o755 });
   program('helm', `printf '%s\\n' '---' 'kind: Role' --- '${chart}' --- 'kind: RbdComponent'`);
@@ -25,19 +26,16 @@ function written({ there = '', chart = 'kind: RainbondCluster' } = {}): string[]
     'kubectl',
     `case " $* " in
   *' get rainbondclusters'*) echo -n '${there}' ;;
+  *' get secret slipway-registry '*) echo ${btoa(externalLogin)} ;;
   *' get secret '*) printf %s ${password} | base64 -w 0 ;;
   *' get namespace '*) printf %s 0b9c ;;
   *) { echo "$*"; [[ $* != *stdin* && $* != *'-f -'* ]] || cat; } | tr -d '\\n' >> ${folder}/calls; echo >> ${folder}/calls ;;
 esac`,
   );
   writeFileSync(join(folder, 'calls'), '');
-  execFileSync(
-    'bash',
-    ['-c', `set -Eeuo pipefail; helm=${folder}/helm\n${prefilledCluster(target, 'chart.tgz', 'cat')}`],
-    {
-      env: { ...process.env, PATH: `${folder}:${process.env.PATH}` },
-    },
-  );
+  execFileSync('bash', ['-c', `set -Eeuo pipefail; helm=${folder}/helm\n${prefilledCluster(of, 'chart.tgz', 'cat')}`], {
+    env: { ...process.env, PATH: `${folder}:${process.env.PATH}` },
+  });
   return readFileSync(join(folder, 'calls'), 'utf8').trim().split('\n').filter(Boolean);
 }
 
@@ -65,4 +63,14 @@ test('preserves an existing RainbondCluster and credentials from the raw values'
   expect(written({ chart: 'kind: RainbondCluster\nimageHub: {domain: r.example}' })).toEqual([]);
   const outside = registrySchema.parse({ kind: 'external', address: 'r.example' });
   expect(prefilledCluster(targetOf(planWith({ registry: outside })), '', '')).toBe('');
+});
+
+test('prefills the pull Secret of an external registry, and leaves imageHub to the chart', () => {
+  const registry = registrySchema.parse({ kind: 'external', address: 'r.example', user: 'robot$a', credential: 'hub' });
+  const chart = 'kind: RainbondCluster\nimageHub: {domain: r.example}';
+  const [created, login, filled = '', status] = written({ chart, of: targetOf(planWith({ registry })) });
+  expect(created).toContain('r.example');
+  expect(login).toContain(`/dev/stdin${externalLogin}`);
+  expect(Object.keys(JSON.parse(filled.slice(filled.indexOf('{'))).spec)).toEqual(['suffixHTTPHost']);
+  expect(status).toContain('rbd-hub-credentials');
 });
