@@ -27,3 +27,10 @@ test.each([
   `${reset}\na created\nb created\nThe Deployment "c" is invalid`,
   'error execution phase wait-control-plane: Get "https://10.0.0.11:6443/livez": context deadline exceeded',
 ])('does not treat %j as a transient failure', (output) => expect(transientCause(output)).toBeNull());
+
+test('retries when a starting API server denies kubeadm’s administrator, but not for other users', () => {
+  const denied = (user: string) =>
+    `Error from server (Forbidden): nodes is forbidden: User "${user}" cannot list resource "nodes"`;
+  expect(transientCause(denied('kubernetes-admin'))).toBe('api');
+  expect(transientCause(denied('viewer'))).toBeNull();
+});

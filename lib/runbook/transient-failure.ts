@@ -22,6 +22,8 @@ const causes: [TransientCause, (line: string) => boolean][] = [
     (line) =>
       (aboutApi.test(line) && unanswered.test(line) && !/webhook/.test(line)) ||
       /Error from server \((Timeout|ServerTimeout|TooManyRequests|ServiceUnavailable)\)/.test(line) ||
+      // A load balancer with TCP checks also uses an API server that is starting and hasn't loaded its RBAC rules.
+      /is forbidden: User "kubernetes-admin" cannot/.test(line) ||
       /unable to return a response in the time allotted|currently unable to handle the request|apiserver is shutting down|not yet ready to handle request/.test(
         line,
       ),
