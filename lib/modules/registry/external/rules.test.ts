@@ -1,13 +1,14 @@
-import { describe } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   planRegistryAddress,
   planRegistryCa,
   planRegistryHttp,
+  planRegistryNamespace,
   setRegistryAddress,
 } from '@/lib/modules/registry/external/rules';
 import { testFix } from '@/lib/plan/fixes/testing';
 import { testRule } from '@/lib/plan/rules/testing';
-import { withRainbond } from '@/lib/plan/samples';
+import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { type Plan, registrySchema } from '@/lib/plan/schema';
 
 describe('set-registry-address', () => {
@@ -118,5 +119,27 @@ describe('plan.registry.http', () => {
         findings: [{ severity: 'warn', path: 'registry.scheme', values: { found: 'registry.corp.example' } }],
       },
     ],
+  });
+});
+
+describe('plan.registry.namespace', () => {
+  const named = (namespace: string) => ({
+    title: `"${namespace}"`,
+    plan: (plan: Plan) => withRainbond(plan, '6.x', ({ registry }) => Object.assign(registry, { namespace })),
+  });
+
+  testRule(planRegistryNamespace, {
+    accepted: ['', 'rainbond', 'team/apps', 'a.b_c__d--1'].map(named),
+    rejected: ['Rainbond', '/apps', 'apps/', 'my apps', 'a..b', 'hub:5000/apps', '应用'].map((found) => ({
+      ...named(found),
+      findings: [{ severity: 'block', path: 'registry.namespace', values: { found } }],
+    })),
+  });
+
+  test('only warns about the namespace of an installed cluster', () => {
+    const plan = samplePlan(named('apps/').plan);
+    expect(planRegistryNamespace.check({ plan, installed: plan, facts: {}, bundle: null })).toMatchObject([
+      { severity: 'warn' },
+    ]);
   });
 });

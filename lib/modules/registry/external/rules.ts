@@ -34,6 +34,19 @@ export const planRegistryAddress = rule('plan.registry.address', 'registry', ({ 
   return [{ severity: 'block', path, values: { problem, found: address }, fix }];
 });
 
+/** A path component of a repository name in the OCI distribution specification. */
+const pathComponent = /^[a-z0-9]+(?:(?:\.|__?|-+)[a-z0-9]+)*$/;
+
+/** Rainbond prefixes image names with the namespace, so an invalid one would fail only at the first push. */
+export const planRegistryNamespace = rule('plan.registry.namespace', 'registry', ({ plan, installed }) => {
+  if (plan.registry.kind !== 'external' || plan.rainbond.kind === 'none') return [];
+  const found = plan.registry.namespace;
+  if (found === '' || found.split('/').every((part) => pathComponent.test(part))) return [];
+  // Rainbond tolerates some mistakes, such as a trailing slash, and an installed cluster must stay operable.
+  const inUse = installed?.registry.kind === 'external' && installed.registry.namespace === found;
+  return [{ severity: inUse ? 'warn' : 'block', path: 'registry.namespace', values: { found } }];
+});
+
 export const planRegistryCa = rule('plan.registry.ca', 'registry', ({ plan }) => {
   if (plan.registry.kind !== 'external' || plan.registry.ca.trim() === '') return [];
   const path = 'registry.ca';
@@ -48,4 +61,4 @@ export const planRegistryHttp = rule('plan.registry.http', 'registry', ({ plan }
   return [{ severity: 'warn', path: 'registry.scheme', values: { found: plan.registry.address } }];
 });
 
-export default [planRegistryAddress, planRegistryCa, planRegistryHttp];
+export default [planRegistryAddress, planRegistryNamespace, planRegistryCa, planRegistryHttp];
