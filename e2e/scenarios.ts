@@ -189,6 +189,19 @@ export const scenarios: Scenario[] = [
     ],
   },
   {
+    name: 'external-services',
+    about:
+      'Rainbond behind HAProxy, with an external MySQL and a registry with a private CA: an application, a lost gateway',
+    command: spec('external-services'),
+    minutes: 20,
+    paths: [
+      'e2e/external-services/**',
+      'docs/en/install/external-services.md',
+      'lib/modules/{database/external,registry/external,entry/load-balancer}/{schema,traits,status}.ts',
+      'lib/runbook/rainbond/{registry,buildkit-config}.ts',
+    ],
+  },
+  {
     name: 'cgroup-v2',
     about:
       'a worker in a virtual machine with cgroup v2, enforcing SELinux, swap and an empty data disk: preflight, install, reboot, reset',

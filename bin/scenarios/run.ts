@@ -35,7 +35,7 @@ export type Runner = {
 
 /** The specs that call `bundleWithRainbond`. */
 const takesRealRainbond =
-  /\/(smoke|real-rainbond|disaster-recovery|drill|mysql-migration|rainbond-on-longhorn|your-hosts|tutorial)\.lab\./;
+  /\/(smoke|real-rainbond|disaster-recovery|drill|external-services|mysql-migration|rainbond-on-longhorn|your-hosts|tutorial)\.lab\./;
 
 /** Runs one scenario, and records it only if it passed. */
 export async function runScenario(

@@ -38,7 +38,7 @@ ip -n ${name} route add default dev eth0`);
   }
 }
 
-async function fromPod(node: string, targets: string[], namespace = 'default'): Promise<string[]> {
+export async function fromPod(node: string, targets: string[], namespace = 'default'): Promise<string[]> {
   const image = await lab.kubectl(
     node,
     "-n kube-flannel get daemonset kube-flannel-ds -o 'jsonpath={.spec.template.spec.containers[0].image}'",

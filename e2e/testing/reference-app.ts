@@ -16,19 +16,23 @@ export type ReferenceApp = {
 
 export const databasePod = 'orders-postgres-0';
 
-const imageOf = (name: string) => `goodrain.me/reference/${name}:1`;
-
-async function pushImages(entry: string, node: string): Promise<void> {
+/** Pushes the images to Rainbond's registry, built-in or external. Returns a function that names them. */
+async function pushImages(entry: string, node: string): Promise<(name: string) => string> {
   const folder = (await lab.run('reference-app')).trim();
-  const auth = await lab.kubectl(
+  const hub = await lab.kubectl(
     node,
-    "-n rbd-system get rainbondcluster rainbondcluster -o 'jsonpath={.spec.imageHub.username}:{.spec.imageHub.password}'",
+    "-n rbd-system get rainbondcluster rainbondcluster -o 'jsonpath={.spec.imageHub}'",
   );
-  for (const name of ['postgres', 'web']) await pushImage(`https://${entry}`, auth, `${folder}/${name}`, imageOf(name));
+  const { domain, namespace, username, password }: Record<string, string> = JSON.parse(hub);
+  const imageOf = (name: string) => [domain, namespace, `reference/${name}:1`].filter(Boolean).join('/');
+  const url = `https://${domain === 'goodrain.me' ? entry : domain}`;
+  for (const name of ['postgres', 'web'])
+    await pushImage(url, `${username}:${password}`, `${folder}/${name}`, imageOf(name));
+  return imageOf;
 }
 
 /**
- * Deploys the reference application through Rainbond as `orders`, from the built-in registry. Waits until the
+ * Deploys the reference application through Rainbond as `orders`, from its registry. Waits until the
  * application can read its database.
  *
  * @param node a lab control plane
@@ -40,7 +44,7 @@ export async function deployReferenceApp(
   node = 'node1',
   timeout = patiently.timeout,
 ): Promise<ReferenceApp> {
-  await pushImages(entry, node);
+  const imageOf = await pushImages(entry, node);
   const password = 'reference';
   const application = await rainbond.createApplication('orders');
   const database = await rainbond.addComponent(application, {
