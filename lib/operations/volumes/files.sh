@@ -28,7 +28,12 @@ pack_folder() { # FOLDER
 }
 
 unpack_folder() { # FOLDER
-  volume_tar --blocking-factor=512 --read-full-records --warning=no-timestamp -C "$1" -xpf - || return 1
+  # On NFSv4, tar warns about every file, even one without ACLs.
+  (
+    set -o pipefail
+    volume_tar --blocking-factor=512 --read-full-records --warning=no-timestamp -C "$1" -xpf - 2>&1 |
+      awk '!/POSIX ACLs for file .*: Operation not supported$/ { print; next } !seen++ { print "This volume does not support POSIX ACLs, so none are set" }' >&2
+  ) || return 1
   # the padding after the archive's end
   cat > /dev/null
   sync -f "$1" 2> /dev/null || sync

@@ -31,6 +31,14 @@ onLinux('a restore removes the empty lost+found of a new file system', () => {
   expect([status, String(stdout)]).toEqual([0, 'c/deep/lost+found\n']);
 });
 
+const canMount = spawnSync('unshare', ['-m', 'mount', '-t', 'ramfs', 'none', tmpdir()]).status === 0;
+
+test.runIf(canMount)('a copy to a file system without POSIX ACLs logs one line, not one for each file', () => {
+  const { status, stderr } = bash(`pack_folder a > archive
+unshare -m bash -ec "$(declare -f); mount -t ramfs none b; replace_folder b < archive; cmp a/hard b/hard"`);
+  expect([status, String(stderr)]).toEqual([0, 'This volume does not support POSIX ACLs, so none are set\n']);
+});
+
 onLinux('fails on a missing folder or a truncated stream', () => {
   expect(bash('pack_folder gone > /dev/null').status).not.toBe(0);
   expect(bash('head -c 2M /dev/urandom > a/large; pack_folder a > 1; head -c 1M 1 | replace_folder b').status).not.toBe(
