@@ -48,7 +48,7 @@ export const operatorVariables = ({ plan }: RainbondTarget): Document[] =>
   reportsToMakers(plan) ? [] : [{ name: 'DISABLE_LOG', value: 'true' }];
 
 /** Returns `Component.rbd_app_ui`, which enables the Rainbond console and sets its environment variables. */
-export function consoleOf({ plan, rainbond }: RainbondTarget, more: Document[] = []): Document {
+export function consoleOf({ plan, rainbond }: Pick<RainbondTarget, 'plan' | 'rainbond'>, more: Document[] = []) {
   const offline = plan.artifacts.kind === 'bundle' || internetAccessOf(plan)?.kind === 'none';
   const env = [
     // Offline, the Rainbond console's pages would wait for the vendor's app store.

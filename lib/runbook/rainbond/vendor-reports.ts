@@ -9,7 +9,7 @@ const noTelemetry = { name: 'RAINBOND_TELEMETRY_DISABLED', value: 'true' };
  * The Rainbond console's first-deployment report, which includes build and runtime logs, ignores the telemetry switch.
  * It is redirected to a closed local port.
  */
-export const consoleTelemetryOptOut = ({ plan }: RainbondTarget): Document[] =>
+export const consoleTelemetryOptOut = ({ plan }: Pick<RainbondTarget, 'plan'>): Document[] =>
   disablesAllTelemetry(plan)
     ? [
         noTelemetry,

@@ -1,29 +1,10 @@
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
-import { restrictsAdminAccess } from '@/lib/plan/network/admin-networks';
-import { needsSigningKey } from '@/lib/plan/rainbond/console-setup';
 import type { Document } from '@/lib/runbook/overridden-file';
+import { consoleVariables } from '@/lib/runbook/rainbond/console-variables';
 import { hubPasswordVariable, needsHubPassword } from '@/lib/runbook/rainbond/hub-password';
 import type { RainbondTarget } from '@/lib/runbook/rainbond/target';
-import {
-  consoleOf,
-  databasesOf,
-  imageHubOf,
-  operatorVariables,
-  placesOf,
-  signingKeySecret,
-} from '@/lib/runbook/rainbond/values-common';
-import { consoleTelemetryOptOut } from '@/lib/runbook/rainbond/vendor-reports';
+import { consoleOf, databasesOf, imageHubOf, operatorVariables, placesOf } from '@/lib/runbook/rainbond/values-common';
 import type { RainbondSteps } from '../../module';
-
-const consoleVariables = (target: RainbondTarget): Document[] => [
-  ...consoleTelemetryOptOut(target),
-  // Regions registered before 6.9.2 use port 6060 of the application endpoint for terminals and logs. The firewall
-  // blocks that port for pods.
-  ...(restrictsAdminAccess(target.plan)
-    ? [{ name: 'REGION_WS_PROXY_TARGET', value: 'ws://rbd-api-websocket:6060' }]
-    : []),
-  ...(needsSigningKey(target.plan) ? [{ name: 'SECRET_KEY', value: `@{secret:${signingKeySecret}|json}` }] : []),
-];
 
 /**
  * Values for chart `rainbond/rainbond` 6.x. The chart has no storage value: the operator's STORAGE_CLASS_NAME sets the
