@@ -120,11 +120,11 @@ const move = (search: Record<string, string>, change: Partial<ReviewPageProps> =
   );
 };
 
-test('the Rainbond console migration review lists overwritten and excluded data', async () => {
+test('the Rainbond console migration review lists what is overwritten and what is kept', async () => {
   const html = await move({});
   expect(html).toContain('Move the console into console-in-docker');
-  expect(html).toContain('restored into database console at 10.0.0.51');
-  expect(html).toContain('after the backup aren’t migrated');
+  expect(html).toContain('copied into database console at 10.0.0.51');
+  expect(html).toContain('Users must sign in again');
   expect(startIsOff(html, 'Move the console…')).toBe(false);
   const back = await move({ to: 'back' });
   expect(back).toContain('The migrated console is deleted from the cluster');

@@ -55,8 +55,8 @@ async function openFromEditor(yaml: string): Promise<void> {
 test('the migration shows the scripts for the selected host and requires the cluster name', async () => {
   await openFromEditor(planOf({}));
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Move the console into old-cluster');
-  await expect(main()).toContainText('restored into database console at 10.0.9.3');
-  await expect(main()).toContainText('aren’t migrated');
+  await expect(main()).toContainText('copied into database console at 10.0.9.3');
+  await expect(main()).toContainText('Users must sign in again');
   await page.getByRole('combobox', { name: 'Host that runs the Rainbond console in Docker' }).click();
   await page.getByRole('option', { name: /^node-2/ }).click();
   await page.getByRole('textbox', { name: 'Container' }).fill('ui-of-2023');
@@ -92,9 +92,14 @@ test('rejects an invalid port, and offers a rollback', async () => {
   );
 });
 
-test('refuses to migrate a Rainbond 6.x console', async () => {
-  await openFromEditor(planOf({ name: 'six', rainbond: rainbondSchema.parse({ kind: '6.x', console: false }) }));
-  await expect(main()).toContainText('can migrate only Rainbond 5.17 consoles');
+test('refuses to migrate a Rainbond 6.8 console', async () => {
+  await openFromEditor(
+    planOf({
+      name: 'six',
+      rainbond: rainbondSchema.parse({ kind: '6.x', installVersion: 'v6.8.1-release', console: false }),
+    }),
+  );
+  await expect(main()).toContainText('can migrate only consoles of Rainbond 5.17, or 6.9 and later');
   await expect(page.getByRole('button', { name: 'Move the console…' })).toBeDisabled();
 });
 

@@ -46,7 +46,14 @@ const operations = [
 /** These names are used for both a step and a phase. */
 const elsewhere = ['fetch', 'fix'];
 /** Removed steps that still appear in runs stored by earlier releases. */
-const retired = ['storage-gate'];
+const retired = [
+  'storage-gate',
+  'console-backup',
+  'console-restore',
+  'console-host-records',
+  'console-check',
+  'console-stop-old',
+];
 const phasesElsewhere = [...elsewhere, ...operations.flatMap((operation) => operation.phases.map(({ id }) => id))];
 
 describe.each(['en', 'zh'] as const)('runbook messages in %s', (language) => {

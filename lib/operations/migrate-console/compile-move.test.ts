@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Plan } from '@/lib/plan/schema';
 import { buildPlan, outside, type Sections } from '@/lib/plan/testing/build-plan';
 import { statusWithoutApi } from '@/lib/runbook/testing/without-api';
-import { compileConsoleMigrationRequest } from './compile-move';
+import { compileConsoleMigrationRequest, hostsOutsideCluster } from './compile-move';
 import { migrateConsole } from './operation';
 
 const database = { kind: 'external' as const, host: '10.0.9.3', credential: 'mysql' };
@@ -30,7 +30,7 @@ test('a cluster created by Slipway is accessed with its first control plane’s 
   expect(runbook?.secrets).toEqual([
     { id: 'database-password', scope: 'credential', credential: 'mysql', part: 'password' },
   ]);
-  expect(runbook?.steps.at(-1)?.id).toBe('console-stop-old/node-2');
+  expect(runbook?.steps.at(-1)?.id).toBe('console-switch/node-2');
 });
 
 test('an existing cluster is accessed from the selected host with the stored kubeconfig', () => {
@@ -51,13 +51,31 @@ test('an API outage is not mistaken for a removed Rainbond console', () => {
 test('the runbook uses the form’s values', () => {
   const { runbook } = prepare(planOf(made), { container: 'ui', data: '/data/ui', port: '7443' });
   const text = JSON.stringify(runbook);
-  for (const chosen of ['docker stop ui', '/data/ui/cloudadaptor', ':7443']) expect(text).toContain(chosen);
+  for (const chosen of ['container=ui', 'data_folder=/data/ui', ':7443']) expect(text).toContain(chosen);
+});
+
+test('a 6.x console uses port 7070, the only one that its gateway routes', () => {
+  const text = JSON.stringify(prepare(planOf({ ...made, rainbond: { kind: '6.x', console: false } })).runbook);
+  expect(text).toContain(':7070');
+  expect(text).not.toContain('7071');
+});
+
+test('offers a host that was added after the install, unless the kubectl host has changed', () => {
+  const latest = planOf(made);
+  const installed = { ...latest, hosts: latest.hosts.slice(0, 2) };
+  expect(hostsOutsideCluster(installed, latest)).toMatchObject([{ name: 'node-3', roles: [] }]);
+  const hosts = latest.hosts.map((host, index) => ({ ...host, address: `10.0.7.${index + 1}` }));
+  expect(hostsOutsideCluster(installed, { ...latest, hosts })).toEqual([]);
 });
 
 const everyHost = ['node-1', 'node-2', 'node-3'];
 test.each([
   { title: 'no Rainbond', plan: planOf({ ...made, rainbond: { kind: 'none' } }), code: 'no-rainbond' },
-  { title: 'Rainbond 6.x', plan: planOf({ ...made, rainbond: { kind: '6.x', console: false } }), code: 'not-for-6' },
+  {
+    title: 'Rainbond 6.8',
+    plan: planOf({ ...made, rainbond: { kind: '6.x', installVersion: 'v6.8.1-release', console: false } }),
+    code: 'not-for-6',
+  },
   { title: 'a built-in database', plan: planOf({ ...made, database: undefined }), code: 'console-needs-database' },
   {
     title: 'a console deployed by the install',

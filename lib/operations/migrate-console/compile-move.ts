@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { onExistingCluster, rainbondOf } from '@/lib/modules/of-plan';
 import { helmHostOf } from '@/lib/plan/hosts/helm-host';
+import { isRainbondOlderThan } from '@/lib/plan/rainbond/console-setup';
 import { internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { CompileError, type CompileErrorCode } from '@/lib/runbook/compile-error';
 import { compileConsoleMigration, compileConsoleRollback } from '@/lib/runbook/rainbond/migrate-console';
@@ -34,6 +35,22 @@ export function consoleHosts(plan: Plan): { name: string; address: string }[] {
   return plan.hosts.filter(({ ssh }) => ssh.credential !== '').map(({ name, address }) => ({ name, address }));
 }
 
+/** The 6.x gateway routes only port 7070 to the Rainbond console. */
+export const consolePort = (plan: Plan, asked: string): string =>
+  plan.rainbond.kind === 'none' || rainbondOf(plan).docker ? asked : '7070';
+
+/**
+ * Hosts that were added to the plan after the install, because a Docker host needn't be a node. The run then connects
+ * with the latest revision, so that must still contain the host that runs kubectl.
+ */
+export function hostsOutsideCluster(installed: Plan, latest: Plan): Plan['hosts'] {
+  const runner = helmHostOf(installed);
+  if (!latest.hosts.some(({ name, address }) => name === runner?.name && address === runner.address)) return [];
+  return latest.hosts
+    .filter(({ name }) => !installed.hosts.some((host) => host.name === name))
+    .map((host) => ({ ...host, roles: [] }));
+}
+
 /**
  * Compiles the Rainbond console migration, or returns a refusal.
  * @param plan the installed plan; for an existing cluster, the latest revision.
@@ -52,9 +69,9 @@ export function compileConsoleMigrationRequest(
   const existing = onExistingCluster(plan);
   const move = form.to === 'move';
   if (rainbond.kind === 'none') return refuse('no-rainbond');
-  // The 6.x gateway opens no port for a second Rainbond console, and 6.x on Docker is a whole K3s cluster in a
-  // container.
-  if (move && !rainbondOf(plan).docker) return refuse('not-for-6', { version: rainbond.version });
+  // Earlier 6.x operators give the console a guessable signing key, which only an install replaces.
+  if (move && !rainbondOf(plan).docker && isRainbondOlderThan(plan, '6.9.0'))
+    return refuse('not-for-6', { version: rainbond.version });
   if (move && database.kind !== 'external') return refuse('console-needs-database');
   if (move && installed && rainbond.console) return refuse('console-there');
   if (!existing && !installed) return refuse('no-cluster');
@@ -72,7 +89,12 @@ export function compileConsoleMigrationRequest(
       internalIP: internalAddressOf(host),
     }));
     const target = { plan, rainbond, entryAddress: entryAddressOf(plan, nodes), runner: clusterRunner(plan, runner) };
-    const old = { host: form.host, container: form.container, dataFolder: form.data, port: Number(form.port) };
+    const old = {
+      host: form.host,
+      container: form.container,
+      dataFolder: form.data,
+      port: Number(consolePort(plan, form.port)),
+    };
     return { runbook: (move ? compileConsoleMigration : compileConsoleRollback)(target, old), refused: null };
   } catch (error) {
     if (error instanceof CompileError) return refuse(error.code, error.values);

@@ -45,7 +45,8 @@ const dockerPort = '7070';
  */
 function consoleMoved({ planId, steps, hosts }: Pick<RunView, 'planId' | 'steps' | 'hosts'>): Outcome {
   const back = steps.some(({ action }) => action === 'console-start-old');
-  const first = steps.find(({ action }) => action === (back ? 'console-start-old' : 'console-backup'));
+  // Apart from the access check, the first step runs on the Docker host.
+  const first = steps.find(({ action }) => action !== 'console-access');
   const { container = '', dataFolder = '', port = '', address = '' } = first?.title.values ?? {};
   const host = first?.host ?? '';
   const oldAddress = hosts.find(({ name }) => name === host)?.address ?? host;

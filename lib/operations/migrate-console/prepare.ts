@@ -4,7 +4,7 @@ import { onExistingCluster } from '@/lib/modules/of-plan';
 import type { Plan } from '@/lib/plan/schema';
 import { getPlan } from '@/lib/store/plans';
 import type { PreparedOperation, ReviewMessage, Section } from '../prepared';
-import { compileConsoleMigrationRequest, consoleHosts } from './compile-move';
+import { compileConsoleMigrationRequest, consoleHosts, consolePort, hostsOutsideCluster } from './compile-move';
 import type { migrateConsole } from './operation';
 
 type Form = z.output<typeof migrateConsole.form>;
@@ -16,12 +16,15 @@ export async function prepareConsoleMigration(planId: string, asked: Form): Prom
   const made = existing ? null : installed;
   // The record of what Slipway installed or uninstalled is more reliable than the latest revision.
   const rainbond = installed?.plan.rainbond ?? stored.document.rainbond;
-  const plan = { ...(made?.plan ?? stored.document), rainbond };
+  const cluster = made?.plan ?? stored.document;
+  const outside = hostsOutsideCluster(cluster, stored.document);
+  const plan = { ...cluster, rainbond, hosts: [...cluster.hosts, ...outside] };
   const hosts = consoleHosts(plan);
-  const form = { ...asked, host: asked.host || (hosts[0]?.name ?? '') };
+  const form = { ...asked, host: asked.host || (hosts[0]?.name ?? ''), port: consolePort(plan, asked.port) };
+  const { revision } = made && !outside.some(({ name }) => name === form.host) ? made : stored;
   const { runbook, refused: why } = compileConsoleMigrationRequest(plan, form, installed !== null);
   return {
-    ...{ plan, revision: made?.revision ?? stored.revision, form, runbook, why },
+    ...{ plan, revision, form, runbook, why },
     choices: { host: hosts.map(({ name, address }) => ({ value: name, text: `${name} (${address})` })) },
     refused: runbook ? null : { code: 'not-compiled' },
     sections: async () => consoleMigrationSections(plan, form),
@@ -39,14 +42,14 @@ export function consoleMigrationSections({ database }: Plan, form: Form): Sectio
     to === 'back'
       ? [line('start', { container, host }), line('remove'), line('notCarried')]
       : [
-          line('backup', { container, host }),
+          line('inspect', { container, host }),
           line('component', { port }),
           ...(database.kind === 'external'
             ? [line('restore', { name: database.consoleDatabase, address: database.host })]
             : []),
           line('check'),
           line('stop', { container }),
-          line('notCarried'),
+          line('signIn'),
         ];
   return [
     { title: { text: 'happens' }, lines: happens, inOrder: true },

@@ -1,9 +1,11 @@
-import { execFile, execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { rainbondSchema } from '@/lib/plan/schema';
 import { CompileError } from '../compile-error';
@@ -47,100 +49,106 @@ test('migration and rollback need the stored kubeconfig, and only migration need
   expect(ids(compileConsoleRollback)).toEqual(['kubeconfig']);
 });
 
-/** Minimal Docker and kubectl stubs that store their state in files. */
+/** Docker and kubectl stubs. They store their state in files, and `exec` runs the command with a folder as /app. */
 const docker = `#!/usr/bin/env bash
-state=$LAB/docker
+cd "$LAB/docker"
 case $1 in
-  inspect) case $3 in
-    *Running*RestartPolicy*) echo "$(cat "$state/running") $(cat "$state/restart")" ;;
-    *Running*) cat "$state/running" ;;
-    *RestartPolicy*) cat "$state/restart" ;;
-    *Image*) echo registry.example/goodrain/rainbond:v5.17.3-release-allinone ;;
+  container) case $4 in
+    *Running*) cat running ;;
+    *RestartPolicy*) sed '/:/!s/$/:0/' restart ;;
+    *AutoRemove*) cat temporary ;;
+    *Mounts*) cat mounted ;;
   esac ;;
-  exec) text=$(cat)
-    case $text in
-      *create_backup*) echo '>>> backup rainbond-console-backup-data-20261127230000.tar.gz' ;;
-      *rows*) cat "$state/rows" ;;
-    esac ;;
-  cp) cp "$state/backup.tar.gz" "$3" ;;
-  update) echo "\${2#--restart=}" > "$state/restart" ;;
-  stop) echo false > "$state/running" ;;
-  start) echo true > "$state/running" ;;
+  exec) shift 2
+    PATH=$PWD:$PATH RELEASE_DESC=$(cat release) HOME_DIR=$PWD exec "\${@//\\/app/$PWD}" ;;
+  update) echo "\${2#--restart=}" > restart ;;
+  stop) [ ! -e stuck ] && echo false > running ;;
+  start) echo true > running ;;
 esac`;
 const kubectl = `#!/usr/bin/env bash
-state=$LAB/cluster
-while [ "$1" = -n ]; do shift 2; done
+cd "$LAB/cluster"
+shift "$([ "$1" = -n ] && echo 2 || echo 0)"
 case $1 in
-  config) echo 'apiVersion: v1' ;;
-  apply) cp "$3" "$state/component.yaml" ;;
-  patch) cp "\${@: -1}" "$state/patch.json" ;;
-  delete) rm -f "$state/component.yaml" ;;
+  apply) cp "$3" component.yaml ;;
+  patch) cp "\${@: -1}" patch.json ;;
+  annotate) echo "\${5#*=}" > state ;;
+  delete) rm -f component.yaml state ;;
   get) case "$*" in
-    *uiDatabase*) [ ! -f "$state/patch.json" ] || echo 10.0.0.51 ;;
-    *"-l slipway.io/migrated-console"*) [ ! -f "$state/component.yaml" ] || echo rbdcomponent/rbd-app-ui ;;
-    *rainbondclusters*) [ -f "$state/rainbond" ] && echo rainbondcluster/rainbondcluster ;;
-    *rbdcomponents*) cat "$state/mark" 2>/dev/null || { [ ! -f "$state/component.yaml" ] || echo true; } ;;
-    *pods*) [ ! -f "$state/component.yaml" ] || echo rbd-app-ui-1 ;;
+    *uiDatabase*) [ ! -f patch.json ] || echo 10.0.0.51 ;;
+    *rainbondclusters*) [ -f rainbond ] ;;
+    *console-move*) [ ! -f state ] || cat state ;;
+    *rbdcomponents*) cat mark 2>/dev/null || [ ! -f component.yaml ] || echo true ;;
+    *readyReplicas*) echo 1 ;;
   esac ;;
-  exec) shift; [ "$1" = -i ] && shift; shift 2
-    case "$*" in
-      *'cat > '*) cat > "$state/uploaded" ;;
-      *'rm -f'*) rm -f "$state/uploaded" ;;
-      *'tar -C'*) mkdir -p "$state/cloudadaptor"; tar -C "$state/cloudadaptor" -xf - ;;
-      *find*wc*) find "$state/cloudadaptor/enterprise" -type f | wc -l ;;
-      *) text=$(cat); case $text in
-        *recover_platform_data*) [ -s "$state/uploaded" ] && echo '>>> restored' ;;
-        *rows*) cat "$state/rows" ;;
-      esac ;;
-    esac ;;
+  exec) shift 6
+    [ ! -e lines ] || exec < <(sed -n "1,$(cat lines)p")
+    HOME_DIR=$PWD exec "\${@//\\/app/$PWD}" ;;
 esac`;
 
-describe('on a host with Docker and a cluster', () => {
+describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
   let lab: string;
   let server: Server;
   let port: number;
-  const rows = 'rows region_info 1\nrows tenant_info 4\nrows user_info 12\n';
-  const write = (name: string, text: string) => writeFileSync(path.join(lab, name), text);
+  /** The number of copies during which a user is added to the old console. */
+  let busyCopies: number;
+  let requests: string[];
+  const write = (name: string, text: string) => writeFileSync(path.join(lab, name), text, { mode: 0o755 });
   const read = (name: string) => readFileSync(path.join(lab, name), 'utf8').trim();
+  const exists = (name: string) => existsSync(path.join(lab, name));
+  function sql(side: string, statement: string, ...parameters: (string | Uint8Array | null)[]) {
+    const database = new DatabaseSync(path.join(lab, side, 'data/db.sqlite3'));
+    database.exec('PRAGMA synchronous = OFF');
+    const rows = database.prepare(statement).all(...parameters);
+    database.close();
+    return rows;
+  }
+  const addUser = (side: string, name: string) => sql(side, 'INSERT INTO user_info (name) VALUES (?)', name);
+  const users = (side: string) => sql(side, 'SELECT name FROM user_info ORDER BY ID').map(({ name }) => name);
 
   beforeAll(async () => {
-    server = createServer((_, response) => response.end('console'));
+    server = createServer(async (request, response) => {
+      requests.push(`${request.url} ${Buffer.concat(await request.toArray())}`);
+      if (exists('cluster/state') && busyCopies > 0) addUser('docker', `late-${busyCopies--}`);
+      response.end(`response to ${request.url}`);
+    });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     port = (server.address() as AddressInfo).port;
   });
   afterAll(() => void server.close());
   beforeEach(() => {
     lab = mkdtempSync(path.join(tmpdir(), 'slipway-console-'));
-    for (const folder of ['bin', 'docker', 'cluster', 'data/cloudadaptor/enterprise', 'run', 'lib'])
-      mkdirSync(path.join(lab, folder), { recursive: true });
-    for (const [name, text] of [
-      ['docker', docker],
-      ['kubectl', kubectl],
-    ] as const) {
-      write(`bin/${name}`, text);
-      chmodSync(path.join(lab, 'bin', name), 0o755);
+    busyCopies = 0;
+    requests = [];
+    for (const [name, text] of Object.entries({
+      'bin/docker': docker,
+      'bin/kubectl': kubectl,
+      'docker/running': 'true',
+      'docker/restart': 'always',
+      'docker/temporary': 'false',
+      'docker/mounted': `${lab}/docker/data`,
+      'docker/release': 'v5.17.3-release',
+      'docker/ui/manage.py': '',
+      'docker/data/media/logo.png': 'logo',
+      'cluster/rainbond': '',
+      'cluster/data/db.sqlite3': '',
+      'cluster/region/ssl/ca.pem': 'this CA\n',
+    })) {
+      mkdirSync(path.dirname(path.join(lab, name)), { recursive: true });
+      write(name, text);
     }
-    write('docker/running', 'true\n');
-    write('docker/restart', 'always\n');
-    write('docker/rows', rows);
-    write('cluster/rows', rows);
-    write('cluster/rainbond', '');
-    write('data/cloudadaptor/enterprise/cluster.yaml', 'nodes: []\n');
-    write('console_data.json', '[]');
-    write('version', '5.17');
-    execFileSync('tar', [
-      '-C',
-      lab,
-      '-czf',
-      path.join(lab, 'docker/backup.tar.gz'),
-      './console_data.json',
-      './version',
-    ]);
+    mkdirSync(path.join(lab, 'run'));
+    for (const side of ['docker', 'cluster']) {
+      sql(side, 'CREATE TABLE user_info (ID integer PRIMARY KEY, name, note)');
+      sql(side, 'CREATE TABLE region_info (ID integer PRIMARY KEY, region_name, url, ssl_ca_cert)');
+    }
+    sql('cluster', 'CREATE UNIQUE INDEX names ON user_info (name)');
+    addUser('docker', 'wei');
+    for (const name of ['stranger', 'wei']) addUser('cluster', name);
   });
   afterEach(() => rmSync(lab, { recursive: true, force: true }));
 
   const runbook = (compile: typeof compileConsoleMigration): Runbook =>
-    compile(targetOf(plan, { entryAddress: '127.0.0.1' }), { ...old, dataFolder: `${lab}/data`, port });
+    compile(targetOf(plan, { entryAddress: '127.0.0.1' }), { ...old, dataFolder: `${lab}/docker/data`, port });
 
   /** Runs a step's script with the test folder as the host's file system. */
   function run(step: Step, part: 'observe' | 'act' | 'verify'): Promise<{ code: number; out: string }> {
@@ -149,8 +157,8 @@ describe('on a host with Docker and a cluster', () => {
       text
         .replaceAll('/run/slipway', `${lab}/run/slipway`)
         .replaceAll('/var/lib/slipway', `${lab}/lib/slipway`)
-        .replaceAll(' 7070 ', ` ${port} `)
-        .replace(/export PATH=\S+/, `export PATH=${lab}/bin:$PATH`);
+        .replaceAll(':8080/', `:${port}/`)
+        .replace(/export PATH=\S+/, `export PATH=${lab}/bin:/usr/bin:$PATH`);
     for (const { path: at, content } of rendered.files) {
       mkdirSync(path.dirname(local(at)), { recursive: true });
       writeFileSync(local(at), content);
@@ -160,7 +168,7 @@ describe('on a host with Docker and a cluster', () => {
       execFile(
         'bash',
         ['-c', `set -Eeuo pipefail\n${local(rendered[part])}`],
-        { env: { ...process.env, LAB: lab } },
+        { env: { ...process.env, LAB: lab, PORT: String(port), REGION_URL: `https://127.0.0.1:${port}` } },
         (error, stdout, stderr) => resolve({ code: error ? Number(error.code ?? -1) : 0, out: stdout + stderr }),
       );
     });
@@ -180,12 +188,16 @@ describe('on a host with Docker and a cluster', () => {
     return null;
   }
 
-  test('migrates data and cluster records, then stops the old container and disables its restart', async () => {
-    expect(await carryOut(runbook(compileConsoleMigration))).toBeNull();
-    expect(read('docker/running')).toBe('false');
-    expect(read('docker/restart')).toBe('no');
-    expect(read('cluster/cloudadaptor/enterprise/cluster.yaml')).toBe('nodes: []');
-    expect(existsSync(path.join(lab, 'cluster/uploaded'))).toBe(false);
+  const move = () => carryOut(runbook(compileConsoleMigration));
+  const rollBack = () => carryOut(runbook(compileConsoleRollback));
+
+  test('saves and replaces existing rows, copies files, then stops the old container and disables its restart', async () => {
+    expect(await move()).toBeNull();
+    expect(users('cluster')).toEqual(['wei']);
+    const saved = 'lib/slipway/console-migration';
+    expect(read(`${saved}/${readdirSync(path.join(lab, saved))[0]}`)).toContain('stranger');
+    expect(read('cluster/data/media/logo.png')).toBe('logo');
+    expect([read('docker/running'), read('docker/restart')]).toEqual(['false', 'no']);
     const component = read('cluster/component.yaml');
     expect(component).toContain('image: "registry.example/goodrain/rainbond:v5.17.3-release-allinone"');
     expect(component).toContain(String.raw`value: "lab's \"$pw\"\\"`);
@@ -194,18 +206,97 @@ describe('on a host with Docker and a cluster', () => {
     });
   });
 
-  test('fails on missing rows and leaves the old container running', async () => {
-    write('cluster/rows', rows.replace('user_info 12', 'user_info 11'));
-    const failed = await carryOut(runbook(compileConsoleMigration));
-    expect(failed).toMatchObject({ action: 'console-restore' });
-    expect(failed?.out).toContain('user_info: 12 in the old console, 11 in the new one');
+  test('copies any value unchanged, and skips tables and columns of earlier releases', async () => {
+    const value = fc.option(fc.oneof(fc.string({ unit: 'grapheme' }), fc.uint8Array({ minLength: 1 })));
+    for (const note of ['"end"\n', '%s ?', ...fc.sample(value, { numRuns: 40, seed: 7 })])
+      sql('docker', 'INSERT INTO user_info (note) VALUES (?)', note);
+    const rows = sql('docker', 'SELECT * FROM user_info');
+    sql('docker', 'ALTER TABLE user_info ADD obsolete');
+    sql('docker', 'CREATE TABLE obsolete AS SELECT 1');
+    expect(await move()).toBeNull();
+    expect(sql('cluster', 'SELECT * FROM user_info')).toEqual(rows);
+  });
+
+  test('changes only this cluster’s region to the Service address', async () => {
+    const entry = `http://127.0.0.1:${port}`;
+    for (const ca of ['other CA', 'this CA'])
+      sql('docker', "INSERT INTO region_info VALUES (NULL, 'r', ?, ?)", entry, ca);
+    expect(await move()).toBeNull();
+    expect(sql('cluster', 'SELECT url FROM region_info')).toEqual([
+      { url: entry },
+      { url: `https://127.0.0.1:${port}` },
+    ]);
+  });
+
+  test('sends the cloud adaptor’s backup to the new console', async () => {
+    write('docker/cloudadaptor', '');
+    expect(await move()).toBeNull();
+    expect(requests).toContainEqual(expect.stringMatching(/\/recover .*name="file".*response to \S+\/backup/s));
+  });
+
+  test('repeats the copy while the old database changes, at most three times', async () => {
+    busyCopies = 4;
+    expect((await move())?.out).toContain('changed during each of 3 copies');
+    expect(read('docker/running')).toBe('true');
+    rmSync(path.join(lab, 'cluster/state'));
+    expect(await move()).toBeNull();
+    expect(users('cluster')).toEqual(['wei', 'late-4', 'late-3', 'late-2', 'late-1']);
+  });
+
+  test.each([
+    ['table user_info, ID 2', () => addUser('docker', 'wei')],
+    ['export is incomplete', () => write('cluster/lines', '4')],
+  ])('a failed import changes nothing: %s', async (message, prepare) => {
+    prepare();
+    expect((await move())?.out).toContain(message);
+    expect(users('cluster')).toEqual(['stranger', 'wei']);
     expect(read('docker/running')).toBe('true');
   });
 
-  test('rejects an invalid backup', async () => {
-    write('docker/backup.tar.gz', 'not an archive');
-    expect(await carryOut(runbook(compileConsoleMigration))).toMatchObject({ action: 'console-backup' });
-    expect(existsSync(path.join(lab, 'cluster/component.yaml'))).toBe(false);
+  test('after an interruption, copies later changes and remembers the restart policy', async () => {
+    write('docker/restart', 'on-failure:5');
+    write('docker/stuck', '');
+    expect(await move()).toMatchObject({ action: 'console-switch' });
+    rmSync(path.join(lab, 'docker/stuck'));
+    addUser('docker', 'li');
+    expect(await move()).toBeNull();
+    expect(users('cluster')).toEqual(['wei', 'li']);
+    expect(await rollBack()).toBeNull();
+    expect(read('docker/restart')).toBe('on-failure:5');
+  });
+
+  test('rollback restores the restart policy of a container that was never stopped', async () => {
+    write('docker/stuck', '');
+    await move();
+    expect(read('docker/restart')).toBe('no');
+    expect(await rollBack()).toBeNull();
+    expect(read('docker/restart')).toBe('always');
+  });
+
+  test('a container that stopped before the copy does not count as moved', async () => {
+    write('docker/running', 'false');
+    const book = runbook(compileConsoleMigration);
+    expect((await carryOut({ ...book, steps: book.steps.slice(-1) }))?.out).toContain('before its data was copied');
+  });
+
+  test('a repeated migration never overwrites the moved console', async () => {
+    await move();
+    addUser('cluster', 'li');
+    expect(await move()).toBeNull();
+    write('docker/running', 'true');
+    expect((await move())?.out).toContain('already moved');
+    expect(users('cluster')).toEqual(['wei', 'li']);
+  });
+
+  test.each([
+    ['is not running', 'running', 'false'],
+    ['was started with --rm', 'temporary', 'true'],
+    ['is a Rainbond quick install', 'k3s', ''],
+    ['runs Rainbond v6.9.3', 'release', 'v6.9.3'],
+    ['stores its data in /srv/other', 'mounted', '/srv/other'],
+  ])('refuses a container that %s', async (message, name, text) => {
+    write(`docker/${name}`, text);
+    expect(await move()).toEqual({ action: 'console-inspect', out: expect.stringContaining(message) });
   });
 
   test('refuses to replace an existing Rainbond console in the cluster', async () => {
