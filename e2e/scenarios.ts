@@ -389,12 +389,13 @@ export const scenarios: Scenario[] = [
     minutes: 26,
   },
   {
-    name: 'move-console',
-    about: 'the review of a console’s move out of Docker; the lab has no Docker engine to run it',
-    command: ['e2e', 'e2e/browser/move-console.spec.ts'],
-    minutes: 1,
+    name: 'console-from-docker',
+    about: 'the real console moves from Docker into a one-host cluster: interrupted, resumed and rolled back',
+    command: spec('console-from-docker'),
+    needs: ['real-rainbond'],
+    minutes: 14,
     golden: ['migrate-console', 'migrate-console-back'],
-    paths: operation('migrate-console'),
+    paths: [...operation('migrate-console'), 'e2e/testing/docker-console.ts'],
   },
   {
     name: 'etcd-hosts',

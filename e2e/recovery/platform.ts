@@ -94,8 +94,8 @@ export async function applyLabInstallSetup({ facts }: Platform): Promise<void> {
   await lowerCpuRequests(node);
 }
 
-/** Returns the install's duration in seconds. */
-export async function installPlatform(platform: Platform): Promise<number> {
+/** Returns the install's duration in seconds. @param edit changes the plan in the open editor */
+export async function installPlatform(platform: Platform, edit?: () => Promise<void>): Promise<number> {
   const { page, running, facts } = platform;
   await importPlan(page, running.url, planToYaml(planOf(facts)));
   await newCredential(page, { name: 'lab-key', privateKey: await lab.privateKey(facts) });
@@ -103,6 +103,7 @@ export async function installPlatform(platform: Platform): Promise<number> {
   await openStep(page, 'Kubernetes');
   await selectBundledKubernetes(page);
   await waitForSave(page);
+  await edit?.();
   if (facts.hosts.length === 1) {
     await openStep(page, 'Hosts');
     await acceptRisk(page, '2.00', 'The lab lowers the CPU requests');
