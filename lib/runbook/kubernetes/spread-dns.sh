@@ -22,14 +22,17 @@ second_node() {
   nodes=$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.taints[*].key}{"\n"}{end}') || return 1
   [ "$(grep -vc ' node\.kubernetes\.io/not-ready' <<< "$nodes")" -gt 1 ] || { echo 'only one node is Ready'; return 1; }
 }
-spread_dns() { # kubeadm's anti-affinity sends the new pod elsewhere
+delete_dns_pod() { # A failed request may have taken effect, so a retry must not delete the last Ready pod.
   local pods
+  pods=$(dns_pods) || return 1
+  [ "$(grep -c ' True$' <<< "$pods")" -lt 2 ] || kubectl -n kube-system delete pod "${pods%% *}" --ignore-not-found --wait=false
+}
+spread_dns() { # kubeadm's anti-affinity sends the new pod elsewhere. The API can pause while an etcd member joins.
   for _ in 1 2 3; do
-    wait_for 150 'CoreDNS' dns_ready
+    wait_for 300 'CoreDNS' dns_ready
     ! dns_spread || return 0
     wait_for 300 'a second node' second_node
-    pods=$(dns_pods)
-    kubectl -n kube-system delete pod "${pods%% *}" --ignore-not-found --wait=false
+    wait_for 60 'the deletion of a CoreDNS pod' delete_dns_pod
     sleep 1
   done
   wait_for 150 'CoreDNS on two nodes' dns_spread

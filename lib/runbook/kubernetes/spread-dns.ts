@@ -29,7 +29,7 @@ export function spreadDns({ plan, first, hosts, controlPlanes }: Context, newClu
       needs: [...ready, ...after('dns-configured')],
       files,
       observe: `${check}\n${functions}\ndns_spread || exit 1`,
-      act: `${functions}\n${apply}\nspread_dns`,
+      act: `${functions}\nwait_for 60 'the PodDisruptionBudget' ${apply}\nspread_dns`,
       verify: `${functions}
 wait_for 90 'CoreDNS on two nodes' dns_spread
 echo 'Cluster DNS can tolerate a host failure'`,
