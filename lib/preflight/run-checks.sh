@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs all checks of one host (bash 4.3 and later), four at a time, with the readings that are already cached (lib/hosts/readings.sh). Each runs
+# Runs all checks of one host (bash 4.2 and later), four at a time, with the readings that are already cached (lib/hosts/readings.sh). Each runs
 # in a subshell with its own process group: starting timeout(1) and another bash would cost more than most checks. Only this script writes to
 # stdout, with length prefixes, so that a check's output can't be mistaken for another's. Files are deleted while open, so none is ever left.
 : "${nonce?begins each line that no check has written}"
