@@ -1,7 +1,7 @@
 import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { filesOfTier, readSource, testFiles, testFolders } from './bin/test-tiers.ts';
+import { filesOfTier, isComponentTest, readSource, testFiles, testFolders } from './bin/test-tiers.ts';
 
 /** Set by `./slipway test hosts`. Only lab tests run in this mode, and they run in no other. */
 const onLab = process.env.SLIPWAY_LAB === '1';
@@ -17,9 +17,11 @@ const files =
   tier === 'fast' || tier === 'integration'
     ? filesOfTier(tier, testFiles(), changed.split('\n').filter(Boolean))
     : testFiles();
-const { alone = [], together = [] } = Object.groupBy(files, (file) =>
-  changesItsProcess.test(readSource(file) ?? '') ? 'alone' : 'together',
-);
+function projectOf(file: string) {
+  if (isComponentTest(file)) return 'dom';
+  return changesItsProcess.test(readSource(file) ?? '') ? 'alone' : 'together';
+}
+const { alone = [], together = [], dom = [] } = Object.groupBy(files, projectOf);
 /** Escapes the brackets and parentheses of Next.js route folders for use in globs. */
 const literally = (names: string[]) => names.map((name) => name.replace(/[[\]()]/g, '\\$&'));
 
@@ -43,6 +45,18 @@ export default defineConfig({
         // Sharing a process loads React, MUI and the plan schema only once (a quarter of the CPU time).
         { extends: true, test: { name: 'together', isolate: false, include: literally(together) } },
         { extends: true, test: { name: 'alone', include: literally(alone) } },
+        {
+          extends: true,
+          test: {
+            name: 'dom',
+            isolate: false,
+            include: literally(dom),
+            environment: 'happy-dom',
+            // Entering a whole plan takes 12 s of CPU time, and much longer on a busy machine.
+            testTimeout: 240_000,
+            setupFiles: ['components/ui/testing/dom-setup.ts'],
+          },
+        },
       ],
     }),
   },

@@ -30,7 +30,15 @@ test('a change in a top-level folder doesn’t select its subfolders’ tests', 
   expect(tier('fast', 'README.md', 'lib/quantity.ts')).toEqual(['lib/plan/pure.test.ts']);
 });
 
+test('component tests are in the fast tier only if their folder changed', () => {
+  const tests = ['components/plans/import-dialog.dom.test.tsx'];
+  expect(filesOfTier('integration', tests, [])).toEqual(tests);
+  expect(filesOfTier('fast', tests, [])).toEqual([]);
+  expect(filesOfTier('fast', tests, ['components/plans/import-dialog.tsx'])).toEqual(tests);
+});
+
 test('finds all test files except lab tests', () => {
   expect(testFiles()).toContain('bin/test-tiers.test.ts');
+  expect(testFiles()).toContain('components/plans/import-dialog.dom.test.tsx');
   expect(testFiles()).not.toContain('lib/hosts/connect.lab.test.ts');
 });

@@ -23,6 +23,9 @@ export function isIntegration(file: string, read: (file: string) => string | nul
     );
 }
 
+/** Whether a test renders components into a simulated DOM. */
+export const isComponentTest = (file: string): boolean => file.endsWith('.dom.test.tsx');
+
 export function readSource(file: string): string | null {
   const whole = path.join(root, file);
   return existsSync(whole) ? readFileSync(whole, 'utf8') : null;
@@ -33,8 +36,8 @@ export const testFiles = (): string[] =>
   globSync(`${testFolders}/*.test.{ts,tsx}`, { cwd: root }).filter((file) => !file.endsWith('.lab.test.ts'));
 
 /**
- * `fast` has the unit tests, and the integration tests in and below folders with changes. It goes by folder because imports don't
- * show the scripts and messages that a test reads from disk. `integration` is the rest.
+ * `fast` has the unit tests, and the integration and component tests in and below folders with changes. It goes by folder
+ * because imports don't show the scripts and messages that a test reads from disk. `integration` is the rest.
  */
 export function filesOfTier(
   tier: 'fast' | 'integration',
@@ -46,5 +49,6 @@ export function filesOfTier(
   // Don't recurse into top-level folders such as `lib/`, which would select nearly every test.
   const beside = (file: string) =>
     folders.some((folder) => (/\/./.test(folder) ? file.startsWith(folder) : `${path.dirname(file)}/` === folder));
-  return files.filter((file) => (!isIntegration(file, read) || beside(file)) === (tier === 'fast'));
+  const isSlow = (file: string) => isComponentTest(file) || isIntegration(file, read);
+  return files.filter((file) => (!isSlow(file) || beside(file)) === (tier === 'fast'));
 }

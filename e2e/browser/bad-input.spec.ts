@@ -15,7 +15,7 @@ import {
   waitForSave,
 } from '../testing/journey';
 
-/** Tests that the editor reports invalid input at the relevant field, with a remedy. Needs no hosts. */
+/** Tests the editor's input errors that involve the code editor or the server. Needs no hosts. */
 test.describe.configure({ mode: 'serial' });
 
 let running: RunningConsole;
@@ -30,6 +30,8 @@ test.beforeAll(async ({ browser }) => {
   errors = pageErrors(page);
   await createOwner(page, running.ownerLink);
   await newEmptyPlan(page, 'bad-input');
+  await pasteHosts(page, 'node-1 10.77.0.11\nnode-2 10.77.0.12\nnode-3 10.77.0.13');
+  await waitForSave(page);
 });
 test.afterAll(async () => {
   await running.stop(page);
@@ -48,62 +50,8 @@ const saidAt = async (path: string) => {
   return page.locator(`[id="${id}"]`);
 };
 
-test('reports an invalid pasted line by number, and adds valid hosts', async () => {
-  await page.getByLabel('Paste hosts').fill('127.0.0.1\nnode-2 10.77.0.300\nnode-3 10.77.0.13');
-  const preview = page.getByRole('list', { name: 'Detected hosts' });
-  await expect(preview.getByText(/^Line 2:/)).toBeVisible();
-  await pasteHosts(page, 'node-1 10.77.0.11\nnode-2 10.77.0.12\nnode-3 10.77.0.13');
-  await waitForSave(page);
-  await expect(field('hosts.2.name')).toHaveValue('node-3');
-});
-
-test('reports a duplicate host name at the name field', async () => {
-  await field('hosts.1.name').fill('node-1');
-  await expect(await saidAt('hosts.1.name')).toContainText('The name node-1 is used twice');
-});
-
-test('reports a host name that violates RFC 1123', async () => {
-  await field('hosts.1.name').fill('Node_2');
-  await expect(await saidAt('hosts.1.name')).toContainText('The name Node_2 can’t be used');
-  await field('hosts.1.name').fill('node-2');
-  await expect(await saidAt('hosts.1.name')).not.toContainText('can’t be used');
-});
-
-test('reports a duplicate address at the address field', async () => {
-  await field('hosts.1.address').fill('10.77.0.11');
-  await expect(await saidAt('hosts.1.address')).toContainText('the same address');
-  await field('hosts.1.address').fill('10.77.0.12');
-});
-
-test('reports an even number of etcd members', async () => {
-  const roles = page.getByRole('group', { name: 'Roles of node-3' });
-  await roles.getByRole('button', { name: 'control plane' }).click();
-  await expect(page.getByText(/etcd has an even number of members \(2\)/).first()).toBeVisible();
-  await roles.getByRole('button', { name: 'control plane' }).click();
-  await expect(page.getByText(/etcd has an even number of members \(2\)/)).toHaveCount(0);
-});
-
-test('reports a VIP that belongs to a host or is outside the hosts’ network', async () => {
-  await openStep(page, 'Entry');
-  await field('entry.api.address').fill('10.77.0.12');
-  await expect(await saidAt('entry.api.address')).toContainText('The virtual IP is the address of node-2');
-  await field('entry.api.address').fill('192.168.5.5');
-  await expect(await saidAt('entry.api.address')).toContainText('outside the hosts’ network');
-  await field('entry.api.address').fill('10.77.0.100');
-  await expect(await saidAt('entry.api.address')).not.toContainText('network');
-});
-
-test('reports overlapping CIDRs and shows both', async () => {
-  await openStep(page, 'Kubernetes');
-  const said = await saidAt('kubernetes.serviceCidr');
-  await field('kubernetes.serviceCidr').fill('10.244.128.0/17');
-  await expect(said).toContainText('The service network overlaps the pod network');
-  await expect(said).toContainText('10.244.128.0/17 and 10.244.0.0/16 overlap');
-  await field('kubernetes.serviceCidr').fill('10.96.0.0/16');
-  await expect(said).not.toContainText('overlaps');
-});
-
 test('reports invalid YAML in an override with its line number', async () => {
+  await openStep(page, 'Kubernetes');
   await field('kubernetes.overrides.kubeadm').fill('apiVersion: kubeadm.k8s.io/v1beta4\nkind: [unclosed');
   await expect(page.getByText(/The kubeadm override is invalid at line \d+/).first()).toBeVisible();
   await expect(field('kubernetes.overrides.kubeadm').locator('.wrong')).toHaveText('kind: [unclosed');

@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { type RunningConsole, startConsole } from '../testing/console';
@@ -9,7 +9,6 @@ import { saveScreenshot } from '../testing/looks';
 test.describe.configure({ mode: 'serial' });
 
 const samples = 'lib/plan/import/samples';
-const cases = 'lib/plan/import/cases';
 let running: RunningConsole;
 let page: Page;
 let errors: string[];
@@ -67,30 +66,9 @@ test('lists the imported credential in the settings', async () => {
   await expect(page.getByRole('cell', { name: 'roi-three-nodes: root@node1 +2', exact: true })).toBeVisible();
 });
 
-test('reports a syntax error with its line, and clears it on valid input', async () => {
+test('imports a file by drag and drop', async () => {
   await page.goto(`${running.url}/plans`);
   await page.getByRole('button', { name: 'Import' }).click();
-  const content = dialog().getByLabel('File contents');
-  await content.fill('schemaVersion: 2\nname: [\n');
-  await expect(dialog().getByRole('alert')).toContainText('Slipway plan: this can’t be imported yet');
-  await expect(dialog().getByRole('alert')).toContainText(/^.*Line 3, column 1: invalid YAML/);
-  await content.fill('apiVersion: v1\nkind: Pod\n');
-  await expect(dialog().getByRole('alert')).toContainText('Unrecognized format: found kind: Pod (v1).');
-  await content.fill('node-1 10.0.0.1\nnode-2 10.0.0.2\n');
-  await expect(dialog().getByRole('alert')).toHaveCount(0);
-  await expect(dialog().getByRole('heading', { name: 'List of hosts: 2 hosts' })).toBeVisible();
-});
-
-test('rejects a 10 MB file and preserves the current input', async ({ browserName }, info) => {
-  expect(browserName).toBe('chromium');
-  const large = info.outputPath('large.yaml');
-  await writeFile(large, 'a: b\n'.repeat(2_000_000));
-  await dialog().locator('input[type=file]').setInputFiles(large);
-  await expect(dialog().getByRole('alert')).toContainText('The file has 10,000,000 bytes, and the limit is 1,048,576.');
-  await expect(dialog().getByLabel('File contents')).toHaveValue(/^node-1 10\.0\.0\.1/);
-});
-
-test('imports a file by drag and drop', async () => {
   const text = await readFile(join(samples, 'kubespray.ini'), 'utf8');
   const transfer = await page.evaluateHandle((content) => {
     const data = new DataTransfer();
@@ -143,105 +121,6 @@ test('exports a plan in each format, or explains why it can’t', async () => {
   await page.keyboard.press('Escape');
   // The browser logs the refused request itself.
   errors.splice(0, errors.length, ...errors.filter((error) => !error.includes('409')));
-});
-
-test('renders the import dialog in Chinese and dark mode', async () => {
-  await page.context().addCookies([{ name: 'slipway-language', value: 'zh', url: running.url }]);
-  await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-  await page.goto(`${running.url}/plans`);
-  await page.getByRole('button', { name: '导入' }).click();
-  await dialog().locator('input[type=file]').setInputFiles(join(samples, 'rke-cluster.yml'));
-  await expect(dialog().getByRole('heading', { name: 'RKE1：4 台主机' })).toBeVisible();
-  // biome-ignore lint/performance/useDomNodeTextContent: textContent would include script contents
-  expect(await dialog().innerText()).not.toMatch(/\b(plans?|editor)\.[a-z]+[A-Z.]/);
-  await saveScreenshot(page, 'import-rke-zh-dark-1280', { fullPage: true });
-});
-
-for (const [language, words] of [
-  [
-    'en',
-    { act: 'Import', table: 'List of hosts: 2 hosts', guessed: /Inferred: 2 values/, columns: /found the columns Box/ },
-  ],
-  ['zh', { act: '导入', table: '主机列表：2 台主机', guessed: /推测的内容：2 项/, columns: /找到的列为 Box/ }],
-] as const) {
-  test(`reads a spreadsheet and reports unrecognized columns (${language})`, async () => {
-    await page.context().addCookies([{ name: 'slipway-language', value: language, url: running.url }]);
-    await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-    await page.goto(`${running.url}/plans`);
-    await page.getByRole('button', { name: words.act, exact: true }).click();
-    const choose = (file: string) =>
-      dialog()
-        .locator('input[type=file]')
-        .setInputFiles(join(cases, 'spreadsheets', file));
-    await choose('english.csv');
-    await expect(dialog().getByRole('heading', { name: words.table })).toBeVisible();
-    await expect(dialog().getByRole('heading', { name: words.guessed })).toBeVisible();
-    await saveScreenshot(page, `import-table-${language}-light-1280`);
-    await choose('other-titles.csv');
-    await expect(dialog().getByRole('alert')).toContainText(words.columns);
-    await saveScreenshot(page, `import-columns-${language}-light-1280`);
-  });
-}
-
-test('the editor reads a GB 18030 file and notes that the encoding was detected', async () => {
-  await page.context().addCookies([{ name: 'slipway-language', value: 'en', url: running.url }]);
-  await page.goto(`${running.url}/plans`);
-  await page.getByRole('link', { name: 'kubespray' }).first().click();
-  await page.getByRole('button', { name: 'Add hosts' }).first().click();
-  await page.locator('input[type=file]').first().setInputFiles(join(cases, 'encodings/hosts-gb18030.csv'));
-  await expect(page.getByText('List of hosts: 1 host')).toBeVisible();
-  await expect(page.getByText(/The file encoding was detected automatically/)).toBeVisible();
-  await saveScreenshot(page, 'paste-table-en-light-1280');
-});
-
-/** Sample input for the paste preview, covering added, inferred, skipped and unreadable entries. */
-const pastes = {
-  'jump-host': [
-    'Host gate',
-    ' HostName 198.51.100.7',
-    ' IdentityFile ~/.ssh/ops',
-    'Host db_1',
-    ' HostName 10.3.0.1',
-    ' ProxyJump gate',
-  ],
-  columns: ['Box,Where,Who', 'a,b,c', 'd,e,f'],
-};
-for (const [language, words] of [
-  ['en', { add: 'Add hosts', label: 'Paste hosts', left: 'Not imported', error: /found the columns Box/ }],
-  ['zh', { add: '批量添加主机', label: '粘贴主机', left: '未导入的内容', error: /找到的列为 Box/ }],
-] as const) {
-  for (const scheme of ['light', 'dark'] as const) {
-    test(`previews pasted hosts (${language}, ${scheme})`, async () => {
-      await page.context().addCookies([{ name: 'slipway-language', value: language, url: running.url }]);
-      await page.emulateMedia({ colorScheme: scheme, reducedMotion: 'reduce' });
-      await page.reload();
-      await page.getByRole('button', { name: words.add }).first().click();
-      const text = page.getByLabel(words.label);
-      await text.fill(pastes['jump-host'].join('\n'));
-      await expect(page.getByRole('checkbox', { name: /db-1/ })).toBeChecked();
-      // The jump host is unchecked by default, but can still be selected.
-      await expect(page.getByRole('checkbox', { name: /gate/ })).not.toBeChecked();
-      await expect(page.getByRole('list', { name: words.left })).toContainText('gate');
-      await saveScreenshot(page, `paste-jump-host-${language}-${scheme}-1280`);
-      await text.fill(pastes.columns.join('\n'));
-      await expect(page.getByRole('alert').filter({ hasText: words.error })).toBeVisible();
-      await saveScreenshot(page, `paste-columns-${language}-${scheme}-1280`);
-    });
-  }
-}
-
-test('a column of pasted hosts can be corrected in the editor', async () => {
-  await page.context().addCookies([{ name: 'slipway-language', value: 'en', url: running.url }]);
-  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-  await page.reload();
-  await page.getByRole('button', { name: 'Add hosts' }).first().click();
-  await page
-    .getByLabel('Paste hosts')
-    .fill('| Box | Front | Back |\n|---|---|---|\n| k8s-a | 203.0.113.1 | 10.4.0.1 |');
-  await expect(page.getByText('root@203.0.113.1', { exact: true })).toBeVisible();
-  await page.getByRole('combobox', { name: 'Column 3: Back' }).selectOption('address');
-  await expect(page.getByText('root@10.4.0.1', { exact: true })).toBeVisible();
-  await saveScreenshot(page, 'paste-selectors-en-light-1280');
 });
 
 for (const [language, scheme, words] of [

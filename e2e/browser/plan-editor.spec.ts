@@ -1,10 +1,11 @@
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test';
-import { planFromYaml } from '../../lib/plan/document/plan-yaml';
-import { blocking, findingsOf } from '../../lib/plan/findings';
+import { planFromYaml, planToYaml } from '../../lib/plan/document/plan-yaml';
 import { type Plan, roles } from '../../lib/plan/schema';
+import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
 import { type RunningConsole, startConsole } from '../testing/console';
 import {
   createOwner,
+  importPlan,
   openStep,
   openWithDelayedScripts,
   owner,
@@ -17,18 +18,9 @@ import {
 import { choose, tabTo, typeInto } from '../testing/keyboard';
 import { waitForStablePosition } from '../testing/settled';
 
-/** Tests building a plan from scratch: mouse, keyboard only, diagram edits, suggested fixes and concurrent edits. */
+/** Tests the editor with a real browser and server: keyboard-only use, dragging, saving and concurrent edits. */
 test.describe.configure({ mode: 'serial' });
 
-/** Simulated user delays in ms: per keystroke, and to find the next control. */
-const aKey = 30;
-const aLook = 400;
-/** Total simulated user time in ms. Excludes processing time, which depends on the machine's load. */
-let spent = 0;
-/** Roughly how long planning takes with Rainbond's guide. */
-const mostSeconds = 90;
-
-const vip = '10.77.0.100';
 let running: RunningConsole;
 let context: BrowserContext;
 let page: Page;
@@ -49,24 +41,10 @@ test.afterEach(() => {
 const field = (path: string, on = page): Locator => on.locator(`[data-path="${path}"]`);
 const step = (name: RegExp): Locator =>
   page.getByRole('navigation', { name: 'Plan', exact: true }).getByRole('button', { name });
-const radio = (name: string): Locator => page.getByRole('radio', { name });
 const group = (name: RegExp): Locator => page.getByRole('group', { name });
 const role = (host: string, name: string): Locator =>
   page.getByRole('group', { name: `Roles of ${host}` }).getByRole('button', { name, exact: true });
 const undo = (): Promise<void> => page.keyboard.press('Control+z');
-
-async function press(goal: Locator): Promise<void> {
-  spent += aLook;
-  await page.waitForTimeout(aLook);
-  await goal.click();
-}
-
-async function write(goal: Locator, text: string): Promise<void> {
-  await press(goal);
-  await page.keyboard.press('Control+a');
-  spent += aKey * text.length;
-  await goal.pressSequentially(text, { delay: aKey });
-}
 
 /** Returns the plan as saved on the server. */
 async function stored(): Promise<Plan> {
@@ -78,96 +56,14 @@ async function stored(): Promise<Plan> {
   return read.plan;
 }
 
-test(`a user can enter the Rainbond guide’s three-node plan within ${mostSeconds} s`, async () => {
-  const [before, begun] = [spent, Date.now()];
-  await press(page.getByRole('button', { name: 'start with an empty plan' }));
-  await write(page.getByLabel('Cluster name'), 'guide');
-  await press(page.getByRole('button', { name: 'Create plan' }));
-
-  await write(page.getByLabel('Paste hosts'), 'node-[1-3] 10.77.0.[11-13]');
-  await press(page.getByRole('button', { name: 'Add 3 hosts' }));
-  for (const [index, rack] of ['Rack A', 'Rack B', 'Rack C'].entries()) {
-    await press(page.getByRole('button', { name: `More about node-${index + 1}` }));
-    await write(field(`hosts.${index}.failureDomain`), rack);
-    await press(page.getByRole('button', { name: `More about node-${index + 1}` }));
-  }
-
-  await press(step(/^Entry/));
-  await press(group(/^Applications/).getByText('Virtual IP with Keepalived'));
-  await write(field('entry.application.address'), vip);
-  await press(radio('Same as the application entry'));
-
-  await press(step(/^Kubernetes/));
-  await press(radio('kubeadm'));
-  await write(field('kubernetes.version'), 'v1.36.2');
-
-  await press(step(/^Storage/));
-  await press(radio('External NFS server'));
-  await write(field('storage.server'), '10.77.0.60');
-  await write(field('storage.path'), '/srv/rainbond');
-
-  await press(step(/^Registry/));
-  await press(radio('External'));
-  await write(field('registry.address'), 'registry.corp.example');
-
-  await press(step(/^Database/));
-  await press(radio('External MySQL'));
-  await write(field('database.host'), '10.77.0.50');
-  await write(field('database.user'), 'rainbond');
-
-  await press(step(/^Rainbond/));
-  await press(radio('Rainbond 6.x'));
-  await write(field('rainbond.domainSuffix'), 'apps.corp.example');
-
-  await press(step(/^etcd/));
-  await press(radio('The Kubernetes etcd'));
-  await waitForSave(page);
-  const seconds = (Date.now() - begun) / 1000;
-  console.log(`three-node plan from nothing: ${seconds.toFixed(1)} s at ${aKey} ms a key and ${aLook} ms a look`);
-
-  const plan = await stored();
-  expect(plan.hosts.map(({ name, address, failureDomain }) => [name, address, failureDomain])).toEqual([
-    ['node-1', '10.77.0.11', 'Rack A'],
-    ['node-2', '10.77.0.12', 'Rack B'],
-    ['node-3', '10.77.0.13', 'Rack C'],
-  ]);
-  for (const host of plan.hosts) expect(new Set(host.roles)).toEqual(new Set(roles));
-  expect(plan.domains.map(({ kind }) => kind)).toEqual(['rack', 'rack', 'rack']);
-  expect(plan).toMatchObject({
-    name: 'guide',
-    entry: { api: { kind: 'application-entry' }, application: { kind: 'keepalived', address: vip } },
-    kubernetes: { distribution: 'kubeadm', version: 'v1.36.2' },
-    storage: { kind: 'external-nfs', server: '10.77.0.60', path: '/srv/rainbond' },
-    etcd: { kind: 'kubernetes' },
-    registry: { kind: 'external', address: 'registry.corp.example' },
-    database: { kind: 'external', host: '10.77.0.50', user: 'rainbond' },
-    rainbond: { kind: '6.x', domainSuffix: 'apps.corp.example' },
-  });
-  expect((spent - before) / 1000).toBeLessThan(mostSeconds);
-});
-
-test('only missing credentials, a missing bundle or unsupported options block the guide’s plan', async () => {
-  const findings = blocking(findingsOf({ plan: await stored(), facts: {}, bundle: null }));
-  const waits = ['plan.ssh.credential', 'plan.unsupported', 'plan.bundle.missing', 'plan.service.credential'];
-  expect(findings.map(({ id }) => id).filter((id) => !waits.includes(id))).toEqual([]);
-});
-
-test('applies a suggested fix, and Ctrl+Z undoes it', async () => {
-  await openStep(page, 'Rainbond');
-  await radio('Rainbond 5.17').click();
-  const ha = page.getByRole('checkbox', { name: 'High availability (enableHA)' });
-  await ha.click();
-  const fix = card('plan.rainbond.ha');
-  await expect(fix).toContainText('enableHA: true');
-  await fix.getByRole('button', { name: 'Apply fix' }).click();
-  await expect(ha).toBeChecked();
-  await expect(fix).toHaveCount(0);
-  await undo();
-  await expect(ha).not.toBeChecked();
-  await expect(fix).toBeVisible();
-});
-
 test('accepts a warning with a reason, which the review shows', async () => {
+  const plan = buildPlan(['all', 'all', 'all'], {
+    ...outside,
+    etcd: { kind: 'kubernetes' },
+    rainbond: { kind: '5.17', enableHA: false },
+  });
+  await importPlan(page, running.url, planToYaml(plan));
+  await openStep(page, 'Rainbond');
   const warning = card('plan.rainbond.ha');
   await warning.getByRole('button', { name: 'Accept with a reason' }).click();
   await warning.getByRole('button', { name: 'Accept', exact: true }).click();
@@ -348,7 +244,7 @@ const back = async () => {
 };
 
 test('saves input typed just before navigation and shows it on the next page', async () => {
-  await press(step(/^Hosts/));
+  await step(/^Hosts/).click();
   await waitForSave(page);
   await field('hosts.0.name').fill('last-word');
   await away('Preflight');
@@ -376,7 +272,8 @@ test('restores and saves an edit that failed to save during navigation', async (
   await page.route('**/plans/**', (route) => (route.request().method() === 'POST' ? route.abort() : route.fallback()));
   await field('hosts.0.name').fill('kept-word');
   await away('Preflight');
-  await page.waitForTimeout(aLook);
+  // Let the save attempt fail.
+  await page.waitForTimeout(400);
   await page.unroute('**/plans/**');
   await back();
   await expect(field('hosts.0.name')).toHaveValue('kept-word');
