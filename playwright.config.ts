@@ -8,7 +8,7 @@ reduceBufferGc();
 Object.assign(process.env, workerLabEnvironment(0));
 
 /**
- * `console`: Slipway with its own database and no hosts; takes minutes. Each file starts its own instance, so two run
+ * `console`: Slipway with its own database and no hosts; takes minutes. Workers share no instance, so two files run
  * in parallel. `lab`: Slipway against three lab hosts; requires root and Linux. Both start the production build
  * (e2e/testing/console.ts), which must exist.
  */

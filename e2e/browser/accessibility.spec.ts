@@ -1,16 +1,16 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { planToYaml } from '../../lib/plan/document/plan-yaml';
 import { planSections } from '../../lib/plan/schema';
 import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, importPlan, pageErrors } from '../testing/journey';
+import { importPlan } from '../testing/journey';
 import { createAxeBuilder, cutOff } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /**
  * Checks every plan page for axe violations and clipped toolbars. Accessible names depend only on the language and
  * contrast only on the colour scheme, so two combinations cover both.
  */
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 let planAddress = '';
@@ -21,15 +21,11 @@ function plan(): string {
   return planToYaml(buildPlan(hosts, { ...outside, name: 'looked-at', storage: { kind: 'nfs-server' } }));
 }
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
   await importPlan(page, running.url, plan());
   planAddress = page.url().split('?')[0] ?? '';
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

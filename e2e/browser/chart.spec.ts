@@ -1,7 +1,7 @@
-import { expect, type Page, test } from '@playwright/test';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, importPlan, openStep, pageErrors, reload, waitForSave } from '../testing/journey';
+import { expect, type Page } from '@playwright/test';
+import { importPlan, openStep, reload, waitForSave } from '../testing/journey';
 import { createAxeBuilder } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests selecting, validating and reviewing the source of the Rainbond Helm chart. */
 test.describe.configure({ mode: 'serial' });
@@ -15,20 +15,16 @@ entry:
   application: {kind: none}
 rainbond: {kind: 6.x}
 `;
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 let planAddress = '';
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
   await importPlan(page, running.url, plan);
   planAddress = page.url().split('?')[0] ?? '';
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

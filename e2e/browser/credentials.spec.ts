@@ -1,8 +1,8 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { testCertificate } from '../../lib/store/testing/certificates';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, newEmptyPlan, openStep, pageErrors, waitForSave } from '../testing/journey';
+import { newEmptyPlan, openStep, waitForSave } from '../testing/journey';
 import { createAxeBuilder } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests creating, validating, selecting and replacing credentials for an external etcd and an existing cluster. */
 test.describe.configure({ mode: 'serial' });
@@ -32,25 +32,21 @@ users:
 `;
 const byPath = kubeconfig.replace(/client-key-data: .*/, 'client-key: /root/admin.key');
 
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 let planAddress = '';
 /** All text and JSON response bodies that the browser received. */
 let received = '';
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
   page.on('response', async (response) => {
     if (/text|json/.test(response.headers()['content-type'] ?? '')) received += await response.text().catch(() => '');
   });
-  await createOwner(page, running.ownerLink);
   await newEmptyPlan(page, 'outside');
   planAddress = page.url().split('?')[0] ?? '';
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

@@ -1,14 +1,14 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { FakeApi } from '../../lib/kubernetes/testing/fake-api';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, pageErrors, reload } from '../testing/journey';
+import { reload } from '../testing/journey';
 import { createAxeBuilder, saveScreenshot } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests importing an existing cluster from its kubeconfig, and running preflight through its API server. */
 test.describe.configure({ mode: 'serial' });
 
 let api: FakeApi;
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 let planAddress = '';
@@ -43,20 +43,16 @@ const nodes = [
   }),
 ];
 
-test.beforeAll(async ({ browser }) => {
+test.beforeAll(async ({ openConsole }) => {
   api = await FakeApi.open();
   api.answer('/version', { gitVersion: 'v1.30.4' });
   api.list('/api/v1/nodes', ...nodes);
   for (const empty of ['/api/v1/namespaces/kube-system/pods', '/api/v1/pods', '/apis/storage.k8s.io/v1/storageclasses'])
     api.list(empty);
   for (const empty of ['/api/v1/namespaces', '/apis/apiregistration.k8s.io/v1/apiservices']) api.list(empty);
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+  ({ running, page, errors } = await openConsole());
 });
-test.afterAll(async () => {
-  await running?.stop(page);
+test.afterAll(() => {
   api?.close();
 });
 test.afterEach(() => {

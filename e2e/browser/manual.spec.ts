@@ -1,26 +1,21 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { planToYaml } from '../../lib/plan/document/plan-yaml';
 import { samplePlan } from '../../lib/plan/samples';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, importPlan, pageErrors, planAddress, stubSourceSpeedTest } from '../testing/journey';
+import { importPlan, planAddress } from '../testing/journey';
 import { createAxeBuilder, saveScreenshot, screenshotVariants } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests the built-in manual, which Slipway serves for sites without Internet access. */
 test.describe.configure({ mode: 'serial' });
 
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 const title = () => page.getByRole('heading', { level: 1 });
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  await stubSourceSpeedTest(page);
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
 });
-test.afterAll(() => running.stop(page));
 
 test('the top bar links to the manual, which loads images and uses the selected language', async () => {
   await page.getByRole('link', { name: 'Manual', exact: true }).click();

@@ -1,18 +1,16 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { planFromYaml } from '../../lib/plan/document/plan-yaml';
-import { type RunningConsole, startConsole } from '../testing/console';
 import {
-  createOwner,
   importPlan,
   newCredential,
   openStep,
   openWithDelayedScripts,
-  pageErrors,
   stubSourceSpeedTest,
   waitForHydration,
   waitForSave,
 } from '../testing/journey';
 import { createAxeBuilder, screenshotVariants } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests download sources for packages and images: speed test, selection and custom mirrors. */
 test.describe.configure({ mode: 'serial' });
@@ -26,15 +24,12 @@ entry:
   application: {kind: none}
 artifacts: {kind: online}
 `;
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
   await stubSourceSpeedTest(page, {
     questions: 4,
     measured: [
@@ -44,7 +39,6 @@ test.beforeAll(async ({ browser }) => {
   });
   await importPlan(page, running.url, plan);
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

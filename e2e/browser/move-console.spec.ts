@@ -1,10 +1,10 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { planToYaml } from '../../lib/plan/document/plan-yaml';
 import { type Plan, rainbondSchema } from '../../lib/plan/schema';
 import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, importPlan, pageErrors } from '../testing/journey';
+import { importPlan } from '../testing/journey';
 import { createAxeBuilder, screenshotVariants } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests the review page for migrating a Rainbond console from Docker into an existing cluster. */
 test.describe.configure({ mode: 'serial' });
@@ -27,17 +27,13 @@ function planOf(over: Partial<Plan>): string {
   return planToYaml({ ...plan, hosts, ...over });
 }
 
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
 });
-test.afterAll(() => running?.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

@@ -1,13 +1,13 @@
-import { type Browser, expect, type Page, test } from '@playwright/test';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, owner, pageErrors, reload, stubSourceSpeedTest } from '../testing/journey';
+import { type Browser, expect, type Page } from '@playwright/test';
+import { owner, reload, stubSourceSpeedTest } from '../testing/journey';
 import { createAxeBuilder, screenshotVariants } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests user management: invitations, role changes, password resets and account removal. */
 test.describe.configure({ mode: 'serial' });
 
 const wei = { name: 'Wei', email: 'wei@example.test', password: 'another long password' };
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let guest: Page;
 let errors: string[];
@@ -18,13 +18,10 @@ async function newPage(browser: Browser): Promise<Page> {
   return made;
 }
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  [page, guest] = [await newPage(browser), await newPage(browser)];
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ browser, openConsole }) => {
+  ({ running, page, errors } = await openConsole());
+  guest = await newPage(browser);
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

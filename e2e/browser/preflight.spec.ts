@@ -1,25 +1,16 @@
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { Client } from 'pg';
 import { planToYaml } from '../../lib/plan/document/plan-yaml';
 import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
 import { type Report, reportSchema } from '../../lib/preflight/result';
-import { type RunningConsole, startConsoleWithDatabase } from '../testing/console';
-import {
-  createOwner,
-  importPlan,
-  newCredential,
-  openStep,
-  owner,
-  pageErrors,
-  waitForHydration,
-  waitForSave,
-} from '../testing/journey';
+import { importPlan, newCredential, openStep, owner, waitForHydration, waitForSave } from '../testing/journey';
 import { createAxeBuilder } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests the preflight page with unreachable hosts, where no check may appear to have passed. */
 let database: Client;
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 let planId = '';
@@ -31,17 +22,14 @@ const mute = 'node-2';
 
 // Each test depends on the state left by the previous one.
 test.describe.configure({ mode: 'serial' });
-test.beforeAll(async ({ browser }) => {
+test.beforeAll(async ({ openConsole }) => {
   // A real warning needs a reachable host, so the test inserts one directly into the database.
-  ({ running, database } = await startConsoleWithDatabase());
+  ({ running, database, page, errors } = await openConsole());
   silent = createServer((socket) => {
     taken.add(socket);
     socket.on('error', () => {});
   }).listen(0, '127.0.0.1');
   await new Promise((resolve) => silent.once('listening', resolve));
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
   const plan = buildPlan(['all', 'all', 'cp'], { ...outside, name: 'dark' });
   const [first, second, third] = plan.hosts;
   for (const host of plan.hosts) Object.assign(host, { address: '127.0.0.1' });
@@ -54,11 +42,11 @@ test.beforeAll(async ({ browser }) => {
   await newCredential(page, { name: 'ops', password: 'hunter2-never-shown' });
   await expect(page.getByText(/^Saved .* · revision \d+$/)).toBeVisible();
 });
-test.afterAll(async () => {
-  await running?.stop(page);
+function closeSilentHost(): void {
   for (const socket of taken) socket.destroy();
   silent?.close();
-});
+}
+test.afterAll(closeSilentHost);
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });
@@ -259,6 +247,8 @@ test('rerunning preflight shows hosts that were renamed after the page loaded', 
   await button('Check again').first().click();
   await expect(rows('renamed')).toBeVisible({ timeout: 20_000 });
   await expect(rows('node-3')).toHaveCount(0);
+  // An earlier test covers the SSH timeout.
+  closeSilentHost();
   await finished();
   await expect(page.getByText('The plan has changed since this preflight')).toHaveCount(0);
 });

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { Client } from 'pg';
 import { rainbondCauses, rainbondView } from '../../components/run/testing/rainbond-run-fixture';
 import type { RainbondState } from '../../lib/kubernetes/rainbond/state';
@@ -8,16 +8,16 @@ import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
 import { runChannel } from '../../lib/runs/fence';
 import { queueName } from '../../lib/runs/queue';
 import { fakeRunbook } from '../../lib/runs/testing/fake-runbook';
-import { type RunningConsole, startConsoleWithDatabase } from '../testing/console';
-import { createOwner, importPlan, pageErrors } from '../testing/journey';
+import { importPlan } from '../testing/journey';
 import { createAxeBuilder, saveScreenshot } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /**
  * Tests the run page while Rainbond starts. There is no cluster: the test writes the watched cluster state directly to
  * the database.
  */
 let database: Client;
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 let planId = '';
@@ -26,18 +26,12 @@ const step = 'rainbond-ready/node-1';
 const join = 'kubeadm-join/node-2';
 
 test.describe.configure({ mode: 'serial' });
-test.beforeAll(async ({ browser }) => {
-  ({ running, database } = await startConsoleWithDatabase());
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, database, page, errors } = await openConsole());
   await page.setViewportSize({ width: 1280, height: 800 });
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
   await importPlan(page, running.url, planToYaml(buildPlan(['all', 'all', 'all'], { ...outside, name: 'coming-up' })));
   planId = /plans\/([0-9a-f-]{36})/.exec(page.url())?.[1] ?? '';
   await putRun();
-});
-test.afterAll(async () => {
-  await running?.stop(page);
 });
 test.afterEach(() => {
   expect(errors).toEqual([]);

@@ -1,23 +1,19 @@
-import { expect, type Page, test } from '@playwright/test';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, newEmptyPlan, pageErrors, pasteHosts } from '../testing/journey';
+import { expect, type Page } from '@playwright/test';
+import { newEmptyPlan, pasteHosts } from '../testing/journey';
 import { saveScreenshot } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests jump hosts, SSH config import, network scans and known_hosts import. */
 test.describe.configure({ mode: 'serial' });
 
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole({ viewport: { width: 1280, height: 800 } }));
   await newEmptyPlan(page, 'reach');
 });
-test.afterAll(() => running?.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

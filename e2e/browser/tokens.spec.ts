@@ -2,33 +2,28 @@ import { readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { type APIRequestContext, expect, type Page, request, test } from '@playwright/test';
+import { type APIRequestContext, expect, type Page, request } from '@playwright/test';
 import { testHost } from '../../lib/hosts/testing';
 import { testKeyPair } from '../../lib/store/testing/keys';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, pageErrors, reload, stubSourceSpeedTest } from '../testing/journey';
+import { reload } from '../testing/journey';
 import { createAxeBuilder, saveScreenshot, screenshotVariants } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 import { shellSession } from '../testing/shell-session';
 
 /** Tests creating, using and revoking an access token. */
 test.describe.configure({ mode: 'serial' });
 
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 let token = '';
 let script: APIRequestContext;
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  await stubSourceSpeedTest(page);
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
 });
 test.afterAll(async () => {
   await script?.dispose();
-  await running.stop(page);
 });
 test.afterEach(() => {
   expect(errors).toEqual([]);
