@@ -2,8 +2,12 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import { reload } from './journey';
 
-/** Uses axe's legacy mode, which skips the extra page for cross-origin frames. Slipway has no such frames. */
-export const createAxeBuilder = (page: Page): AxeBuilder => new AxeBuilder({ page }).setLegacyMode();
+/**
+ * Uses axe's legacy mode, which skips the extra page for cross-origin frames: Slipway has none. All rules run, but only
+ * violations are reported in full, because describing every element that passed is slow.
+ */
+export const createAxeBuilder = (page: Page): AxeBuilder =>
+  new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
 
 /**
  * Lists clipped elements in headers, footers, navigation and sidebars, with the start of their text. Only the main
