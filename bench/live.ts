@@ -21,6 +21,7 @@ import { closePool, pool } from '@/lib/store/pool';
 import { openCluster } from '@/lib/store/postgres/cluster';
 import { findDataDirectory } from '@/lib/store/postgres/data-directory';
 import { freePort } from '@/lib/store/postgres/free-port';
+import { serverArguments } from '../e2e/testing/console';
 import { browserOptions } from './parts/browser';
 import { type DisconnectingProxy, startDisconnectingProxy } from './parts/cutting-proxy';
 import { liveMarkerFile, liveRunbook, lowRateLineCount, totalLineCount } from './parts/live-runbook';
@@ -52,7 +53,7 @@ runLabCommand('ssh', labHostName(), `rm -f ${liveMarkerFile}`);
 const cluster = await openCluster(await findDataDirectory(path.join(folder, 'database')));
 setDatabaseUrl(cluster.url);
 const port = await freePort();
-const server = spawn(process.execPath, ['--max-semi-space-size=16', 'dist/program/console.mjs'], {
+const server = spawn(process.execPath, serverArguments(), {
   env: { ...process.env, DATABASE_URL: cluster.url, SLIPWAY_PORT: String(port), SLIPWAY_HOST: '127.0.0.1' },
   stdio: ['ignore', 'pipe', 'inherit'],
 });

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -51,6 +52,13 @@ export async function freePort(): Promise<number> {
   }
 }
 
+/** The arguments that `./slipway start` passes to Node.js. */
+export function serverArguments(): string[] {
+  const flags = /^serve\(\) \{ exec node (.+) "\$@"; \}$/m.exec(readFileSync('slipway', 'utf8'))?.[1];
+  if (!flags) throw new Error('Could not read the Node.js flags from serve() in ./slipway');
+  return [...flags.split(' '), 'dist/program/console.mjs'];
+}
+
 function exited(child: ChildProcess): Promise<void> {
   return child.exitCode !== null || child.signalCode !== null
     ? Promise.resolve()
@@ -88,7 +96,7 @@ export async function startConsole(
 
   async function start(): Promise<void> {
     const from = output.length;
-    child = spawn(process.execPath, ['--max-semi-space-size=16', 'dist/program/console.mjs'], {
+    child = spawn(process.execPath, serverArguments(), {
       env: {
         ...process.env,
         NODE_ENV: 'production',
