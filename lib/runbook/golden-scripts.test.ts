@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -15,39 +15,44 @@ beforeAll(async () => {
   shellcheck = await linter('shellcheck');
 }, 300_000);
 
-/** Writes each distinct script of a runbook to a file. */
-function scriptsOf(name: string): string[] {
-  const contents = new Map<string, string>();
+/** Maps each distinct script of a runbook to a file name. */
+function scriptsOf(name: string): Map<string, string> {
+  const scripts = new Map<string, string>();
   for (const step of compiled(name).steps) {
     const rendered = render(step, { secrets: anything, outputs: anything });
     for (const part of ['observe', 'act', 'verify'] as const)
-      contents.set(rendered[part], `${step.id.replace('/', '-')}.${part}`);
+      scripts.set(rendered[part], `${name}-${step.id.replace('/', '-')}.${part}.sh`);
   }
-  return [...contents].map(([text, file]) => {
-    const path = `${name}-${file}.sh`;
-    writeFileSync(join(scratch, path), `#!/bin/bash\nset -Eeuo pipefail\n${text}`);
-    return path;
+  return scripts;
+}
+
+/** Writes the scripts whose key isn't in `seen` yet, and returns their file names. */
+function writeUnseen(scripts: Map<string, string>, seen: Set<string>, keyOf = (text: string) => text): string[] {
+  return [...scripts].flatMap(([text, file]) => {
+    const key = keyOf(text);
+    if (seen.has(key)) return [];
+    seen.add(key);
+    writeFileSync(join(scratch, file), `#!/bin/bash\nset -Eeuo pipefail\n${text}`);
+    return file;
   });
 }
-const checked = new Set<string>();
-/**
- * Returns false if an equivalent script was already checked. Most scripts differ only in hosts, addresses and
- * checksums, which don't affect linting.
- */
-function isNew(path: string): boolean {
-  const text = readFileSync(join(scratch, path), 'utf8');
-  const shape = text.replace(/\b[0-9a-f]{64}\b|\b\d+\.\d+\.\d+\.\d+\b|\b(?:node|web|db|api|gw|cp|w)-?\w*\d+\b/g, '·');
-  if (checked.has(shape)) return false;
-  checked.add(shape);
-  return true;
-}
+
+/** Masks what doesn't affect linting: parameter values without shell syntax, checksums, addresses and host names. */
+const shapeOf = (text: string) =>
+  text
+    .replace(/^(\w+)=(?:'[\w ./:@,=+-]*'|[\w./:@,+-]+)$/gm, '$1=·')
+    .replace(/\b[0-9a-f]{64}\b|\b\d+\.\d+\.\d+\.\d+\b|\b(?:node|web|db|api|gw|cp|w)-?\w*\d+\b/g, '·');
+
+const parsed = new Set<string>();
+const linted = new Set<string>();
 const anything: Record<string, string> = new Proxy({}, { get: () => 'value' });
 
 describe.each(goldenCases())('scripts of the golden case %s', (name) => {
   test('every script has valid bash syntax', () => {
     const scripts = scriptsOf(name);
-    expect(scripts.length).toBeGreaterThan(compiled(name).steps.length > 1 ? 5 : 2);
-    const { stderr } = spawnSync('bash', ['-c', 'for script; do bash -n "$script"; done', 'bash', ...scripts], {
+    expect(scripts.size).toBeGreaterThan(compiled(name).steps.length > 1 ? 5 : 2);
+    const files = writeUnseen(scripts, parsed);
+    const { stderr } = spawnSync('bash', ['-c', 'for script; do bash -n "$script"; done', 'bash', ...files], {
       cwd: scratch,
       encoding: 'utf8',
     });
@@ -61,7 +66,7 @@ describe.each(goldenCases())('scripts of the golden case %s', (name) => {
   // - SC2100: hyphenated names aren't arithmetic.
   // - SC2329, SC2317: wait_for calls functions indirectly.
   test('ShellCheck reports no warnings', { timeout: 120_000 }, () => {
-    const scripts = scriptsOf(name).filter(isNew);
+    const scripts = writeUnseen(scriptsOf(name), linted, shapeOf);
     if (scripts.length === 0) return;
     const { status, stdout } = spawnSync(
       shellcheck,
