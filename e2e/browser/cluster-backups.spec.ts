@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { Repository } from '../../lib/recovery/repository';
+import { speedUpKeys } from '../../lib/recovery/testing/fast-keys';
 import { provideRestic } from '../../lib/recovery/testing/restic';
 import { realRestic } from '../../lib/recovery/testing/servers';
 import { planFileOf, saveSmallBackup, smallSnapshots } from '../../lib/recovery/testing/small-backup';
@@ -49,6 +50,7 @@ test.beforeAll(async ({ browser }) => {
   tab = `${url}/plans/${planId}/cluster/backups`;
   await page.goto(tab);
   key = await downloadKey(page);
+  speedUpKeys(target.path, key);
   const repository = new Repository({ program: await realRestic(), target, key, secret: null, patient: true });
   ({ id: own } = await saveSmallBackup(
     repository,

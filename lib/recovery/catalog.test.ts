@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { deleteBackups, listBackups, writeManifest } from './catalog';
 import { resticFolder } from './program';
 import { Repository } from './repository';
+import { speedUpKeys } from './testing/fast-keys';
 import { provideRestic } from './testing/restic';
 import { realRestic } from './testing/servers';
 import { saveSmallBackup } from './testing/small-backup';
@@ -18,6 +19,7 @@ beforeAll(async () => {
   const target = { kind: 'folder' as const, path: await mkdtemp(path.join(tmpdir(), 'catalog-')) };
   repository = new Repository({ program: await realRestic(), target, key: 'key', secret: null, patient: true });
   await repository.createIfMissing();
+  speedUpKeys(repository.location, repository.access.key);
 }, 300_000);
 afterAll(() => rm(repository.location, { recursive: true }));
 

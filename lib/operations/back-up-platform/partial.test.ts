@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Installed } from '@/lib/cluster/installed';
 import { checkBackups, repositoryOf, setTarget } from '@/lib/recovery/plan-repository';
 import { backupSettings } from '@/lib/recovery/settings';
+import { speedUpKeys } from '@/lib/recovery/testing/fast-keys';
 import { provideRestic } from '@/lib/recovery/testing/restic';
 import { goldenInput } from '@/lib/runbook/testing';
 import { stopQueue } from '@/lib/runs/queue';
@@ -55,6 +56,7 @@ describe('with a retention of one backup', { timeout: 900_000 }, () => {
 
   test('a backup that loses the first control plane omits only that host’s build folder and volumes', async () => {
     complete = await backUp();
+    speedUpKeys(`${home}/target`, (await open()).access.key);
     expect(await missing()).toEqual([]);
     const hosts = new FakeHosts();
     hosts.on = (point, _host, what) =>

@@ -8,6 +8,7 @@ import { lastGoodBackup } from '@/lib/recovery/last-good-backup';
 import { checkBackups, repositoryOf, setTarget } from '@/lib/recovery/plan-repository';
 import { backupSettings, recoveryKey } from '@/lib/recovery/settings';
 import type { Target } from '@/lib/recovery/target';
+import { speedUpKeys } from '@/lib/recovery/testing/fast-keys';
 import { damageRepository, provideRestic } from '@/lib/recovery/testing/restic';
 import { goldenInput } from '@/lib/runbook/testing';
 import { stopQueue } from '@/lib/runs/queue';
@@ -77,7 +78,10 @@ describe('platform backups', { timeout: 600_000 }, () => {
   test('a backup requires a manifest and first deletes data from failed runs', async () => {
     await setTarget(planId, target);
     key = await recoveryKey(planId);
+    speedUpKeys(target.path, key);
     await backUp('back-up-commit/node-1');
+    // The first backup created the volumes repository.
+    speedUpKeys(target.path, key);
     const failed = await backUp('back-up-commit/node-1');
     expect(await owners()).toEqual(new Set([failed.runId]));
     expect([await catalog(), await lastGoodBackup(planId)]).toEqual([[], null]);

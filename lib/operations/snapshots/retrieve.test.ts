@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { samplePlan } from '@/lib/plan/samples';
 import type { Manifest } from '@/lib/recovery/manifest';
 import { repositoryOf, setTarget } from '@/lib/recovery/plan-repository';
+import { speedUpKeys } from '@/lib/recovery/testing/fast-keys';
 import { provideRestic } from '@/lib/recovery/testing/restic';
 import { saveSmallBackup, smallSnapshots } from '@/lib/recovery/testing/small-backup';
 import { snapshotParts } from '@/lib/runbook/transfer';
@@ -53,6 +54,7 @@ beforeAll(async () => {
   await database.db.runValue.create({ data: { runId, key: 'output:admin', sealed, secret: true } });
   await setTarget(planId, { kind: 'folder', path: await mkdtemp(`${tmpdir()}/target-`) });
   const { repository } = await repositoryOf(planId, { patient: true });
+  speedUpKeys(repository.location, repository.access.key);
   truncated = await saveSmallBackup(repository, { planId, ca: 'current CA' }, { 'etcd.db': Buffer.alloc(100) });
   own = await saveSmallBackup(repository, { planId, ca: 'current CA' }, smallSnapshots);
   foreign = await saveSmallBackup(repository, { planId, ca: 'another CA' }, {});

@@ -7,6 +7,7 @@ import { manifestPart, manifestTag, type SavedPart } from '../manifest';
 import { Repository } from '../repository';
 import { type Access, runRestic } from '../restic';
 import { targetSchema } from '../target';
+import { speedUpKeys } from '../testing/fast-keys';
 import { folderTransfers } from '../testing/folders';
 import { localHost } from '../testing/local-host';
 import { damageRepository, provideRestic } from '../testing/restic';
@@ -53,6 +54,7 @@ describe('with a folder as the target', { timeout: 180_000 }, () => {
   });
 
   test('a restore replaces a folder’s content and mode without changing the backup target', async () => {
+    speedUpKeys(`${home}/target`, access.key);
     first = await host().save('save_folder data a idle');
     expect(first).toMatchObject({ files: true, method: 'idle', bytes: 20 * 2 ** 20 + 4 });
     const listing = () => bash(`find target -printf '%p %T@\\n'`);

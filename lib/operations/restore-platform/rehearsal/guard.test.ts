@@ -9,6 +9,7 @@ import type { Manifest, SavedPart } from '@/lib/recovery/manifest';
 import { checkBackups, repositoryOf, setTarget } from '@/lib/recovery/plan-repository';
 import type { Repository } from '@/lib/recovery/repository';
 import { recoveryKey } from '@/lib/recovery/settings';
+import { speedUpKeys } from '@/lib/recovery/testing/fast-keys';
 import { folderTransfers } from '@/lib/recovery/testing/folders';
 import { localHost } from '@/lib/recovery/testing/local-host';
 import { provideRestic } from '@/lib/recovery/testing/restic';
@@ -61,6 +62,7 @@ beforeAll(async () => {
   await setTarget(productionId, target);
   const { repository } = await repositoryOf(productionId, { patient: true });
   volume = await hostOf(repository).save('mkdir a; echo orders > a/file; save_folder data a idle');
+  speedUpKeys(repository.location, repository.access.key);
   backup = await saveSmallBackup(
     repository,
     { planId: productionId, parts: { volume_shop_db: volume } },
