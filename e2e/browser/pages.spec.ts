@@ -52,7 +52,7 @@ type Look = { language: keyof typeof languages; scheme: 'light' | 'dark'; name: 
 const rawKey =
   /\b(audit-log|auth|checks-[a-z]+|cli|cluster|editor|errors|findings|hosts|plan|plans|preflight|review|run|runbook|runs|settings|shell|topology|ui|what-if|availability)\.[a-z][\w-]*\.[a-z]/i;
 
-async function look(on: Page, { language, scheme, name }: Look): Promise<void> {
+async function checkLayout(on: Page, { language, scheme, name }: Look): Promise<void> {
   await expect(on.locator('html')).toHaveAttribute('lang', languages[language]);
   await expect(on.locator('html')).toHaveAttribute('data-theme', scheme);
   for (const size of sizes) {
@@ -65,6 +65,15 @@ async function look(on: Page, { language, scheme, name }: Look): Promise<void> {
   }
 }
 
+/** Checks the open page in both colour schemes, and ends in the one that it was loaded with. */
+async function look(on: Page, loaded: Look): Promise<void> {
+  await checkLayout(on, loaded);
+  const scheme = loaded.scheme === 'light' ? 'dark' : 'light';
+  await on.emulateMedia({ colorScheme: scheme });
+  await checkLayout(on, { ...loaded, scheme });
+  await on.emulateMedia({ colorScheme: loaded.scheme });
+}
+
 async function wear(on: Page, language: string, scheme: 'light' | 'dark'): Promise<void> {
   await on.emulateMedia({ colorScheme: scheme, reducedMotion: 'reduce' });
   await on.context().addCookies([{ name: 'slipway-language', value: language, url: running.url }]);
@@ -73,9 +82,10 @@ async function wear(on: Page, language: string, scheme: 'light' | 'dark'): Promi
 const textsOf = (language: string, namespace: string) =>
   JSON.parse(readFileSync(`messages/${language}/${namespace}.json`, 'utf8'));
 
-const looks = (['en', 'zh'] as const).flatMap((language) =>
-  (['light', 'dark'] as const).map((scheme) => ({ language, scheme })),
-);
+const looks = [
+  { language: 'en', scheme: 'light' },
+  { language: 'zh', scheme: 'dark' },
+] as const;
 
 test('the missing-translation pattern matches message keys but not file names', () => {
   expect('Plan plans.empty.title').toMatch(rawKey);
@@ -83,7 +93,7 @@ test('the missing-translation pattern matches message keys but not file names', 
 });
 
 for (const { language, scheme } of looks) {
-  test(`renders the pages without a plan: ${language}, ${scheme}`, async ({ browser }) => {
+  test(`renders the pages without a plan: ${language}`, async ({ browser }) => {
     const stranger = await browser.newPage();
     const strange = pageErrors(stranger);
     await wear(stranger, language, scheme);
@@ -180,7 +190,7 @@ test('Ctrl+K toggles the command palette, which opens a page by name', async () 
 });
 
 for (const { language, scheme } of looks) {
-  test(`renders the pages with a plan: ${language}, ${scheme}`, async () => {
+  test(`renders the pages with a plan: ${language}`, async () => {
     await wear(page, language, scheme);
     await page.goto(`${running.url}/plans`);
     await expect(page.getByText('keyboard', { exact: true }).first()).toBeVisible();
@@ -197,7 +207,7 @@ for (const { language, scheme } of looks) {
     await page.goto(`${planAddress.split('?')[0]}/preflight`);
     const texts = textsOf(language, 'preflight');
     // Without a credential, every host is unreachable and no check passes.
-    if (language === 'en' && scheme === 'light') {
+    if (language === 'en') {
       await look(page, { language, scheme, name: 'preflight-never' });
       await page.getByRole('button', { name: 'Check 3 hosts' }).click();
     }
@@ -214,7 +224,7 @@ for (const { language, scheme } of looks) {
 }
 
 for (const { language, scheme } of looks) {
-  test(`renders the scan and known_hosts dialogs: ${language}, ${scheme}`, async () => {
+  test(`renders the scan and known_hosts dialogs: ${language}`, async () => {
     await wear(page, language, scheme);
     const editor = textsOf(language, 'editor');
     const settings = textsOf(language, 'settings');
