@@ -31,6 +31,7 @@ test.beforeAll(async ({ browser: given }) => {
     SLIPWAY_OIDC_ROLES: 'ops=operator',
   });
 });
+test.afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
 test.afterAll(async () => {
   await running?.stop();
   await closeProvider?.();
