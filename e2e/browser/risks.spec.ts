@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { Client } from 'pg';
 import { planToYaml } from '../../lib/plan/document/plan-yaml';
 import { sampleFacts } from '../../lib/plan/samples';
@@ -11,13 +11,13 @@ import { planSha256 } from '../../lib/preflight/plan-sha256';
 import type { Result } from '../../lib/preflight/result';
 import { sampleReport } from '../../lib/preflight/testing';
 import { writeBundle } from '../testing/bundle';
-import { type RunningConsole, startConsoleWithDatabase } from '../testing/console';
-import { createOwner, importPlan, newCredential, openStep, owner, pageErrors, waitForSave } from '../testing/journey';
+import { importPlan, newCredential, openStep, owner, waitForSave } from '../testing/journey';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests accepting risks for a trial on two undersized hosts. The hosts are unreachable, so the run itself fails. */
 let folder: string;
 let database: Client;
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 let planId = '';
@@ -25,13 +25,10 @@ const reason = 'Only to try it out';
 
 // Each test depends on the state left by the previous one.
 test.describe.configure({ mode: 'serial' });
-test.beforeAll(async ({ browser }) => {
+test.beforeAll(async ({ openConsole }) => {
   folder = await mkdtemp(path.join(tmpdir(), 'slipway-e2e-risks-'));
-  ({ running, database } = await startConsoleWithDatabase());
+  ({ running, database, page, errors } = await openConsole());
   await writeBundle(path.join(folder, 'bundle'));
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
   const artifacts = { kind: 'bundle' as const, folder: path.join(folder, 'bundle') };
   const plan = buildPlan(['all', 'all'], { name: 'try', artifacts });
   for (const [index, host] of plan.hosts.entries()) {
@@ -51,7 +48,6 @@ test.beforeAll(async ({ browser }) => {
   await waitForSave(page);
 });
 test.afterAll(async () => {
-  await running?.stop(page);
   await rm(folder, { recursive: true, force: true });
 });
 test.afterEach(() => {

@@ -1,7 +1,7 @@
-import { expect, type Page, test } from '@playwright/test';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, importPlan, openStep, pageErrors, reload, waitForSave } from '../testing/journey';
+import { expect, type Page } from '@playwright/test';
+import { importPlan, openStep, reload, waitForSave } from '../testing/journey';
 import { createAxeBuilder, saveScreenshot } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests the editor's fields for data disks, cgroup v1 and packages from an ISO. */
 test.describe.configure({ mode: 'serial' });
@@ -15,18 +15,14 @@ entry:
   application: {kind: none}
 `;
 
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
   await importPlan(page, running.url, plan);
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(async () => {
   expect((await createAxeBuilder(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
   expect(errors).toEqual([]);

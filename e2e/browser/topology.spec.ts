@@ -1,25 +1,20 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, newEmptyPlan, pageErrors, pasteHosts, reload } from '../testing/journey';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { newEmptyPlan, pasteHosts, reload } from '../testing/journey';
 import { waitForStablePosition } from '../testing/settled';
+import { test } from '../testing/shared-console';
 
 /** Tests editing a plan in the diagram with mouse and keyboard. The diagram and the form share one undo history. */
 test.describe.configure({ mode: 'serial' });
 
-let running: RunningConsole;
 let page: Page;
 let errors: string[];
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await browser.newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ page, errors } = await openConsole());
   await newEmptyPlan(page, 'drawn');
   await pasteHosts(page, 'node-1 10.77.0.11\nnode-2 10.77.0.12\nnode-3 10.77.0.13');
   await expect(card('host:2')).toBeVisible();
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

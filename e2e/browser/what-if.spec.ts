@@ -1,9 +1,9 @@
-import { type BrowserContext, expect, type Page, test } from '@playwright/test';
+import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { planToYaml } from '../../lib/plan/document/plan-yaml';
 import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, importPlan, pageErrors, reload } from '../testing/journey';
+import { importPlan, pageErrors, reload } from '../testing/journey';
 import { saveScreenshot } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests failure simulation in the editor: impact, causes, remedies and the shareable page. */
 test.describe.configure({ mode: 'serial' });
@@ -23,22 +23,18 @@ function guide(): string {
   });
 }
 
-let running: RunningConsole;
+let running: SharedConsole;
 let context: BrowserContext;
 let page: Page;
 let errors: string[];
 let planAddress = '';
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  context = await browser.newContext({ colorScheme: 'light', reducedMotion: 'reduce' });
-  page = await context.newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
+  context = page.context();
   await importPlan(page, running.url, guide());
   planAddress = page.url().split('?')[0] ?? '';
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });
