@@ -2,39 +2,26 @@ import { createHash } from 'node:crypto';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { parse } from 'yaml';
-import { type RunningConsole, startConsole } from '../testing/console';
-import {
-  createOwner,
-  newCredential,
-  newEmptyPlan,
-  openStep,
-  pageErrors,
-  pasteHosts,
-  waitForSave,
-} from '../testing/journey';
+import { newCredential, newEmptyPlan, openStep, pasteHosts, waitForSave } from '../testing/journey';
+import { test } from '../testing/shared-console';
 
 /** Tests the editor's input errors that involve the code editor or the server. Needs no hosts. */
 test.describe.configure({ mode: 'serial' });
 
-let running: RunningConsole;
 let page: Page;
 let folder: string;
 let errors: string[];
 
-test.beforeAll(async ({ browser }) => {
+test.beforeAll(async ({ openConsole }) => {
   folder = await mkdtemp(join(tmpdir(), 'slipway-bundle-'));
-  running = await startConsole();
-  page = await browser.newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+  ({ page, errors } = await openConsole());
   await newEmptyPlan(page, 'bad-input');
   await pasteHosts(page, 'node-1 10.77.0.11\nnode-2 10.77.0.12\nnode-3 10.77.0.13');
   await waitForSave(page);
 });
 test.afterAll(async () => {
-  await running.stop(page);
   await rm(folder, { recursive: true, force: true });
 });
 

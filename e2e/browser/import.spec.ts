@@ -1,25 +1,21 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
-import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, openStep, pageErrors } from '../testing/journey';
+import { expect, type Page } from '@playwright/test';
+import { openStep } from '../testing/journey';
 import { saveScreenshot } from '../testing/looks';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests importing and exporting plans in other tools' formats. */
 test.describe.configure({ mode: 'serial' });
 
 const samples = 'lib/plan/import/samples';
-let running: RunningConsole;
+let running: SharedConsole;
 let page: Page;
 let errors: string[];
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole({ viewport: { width: 1280, height: 800 } }));
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });

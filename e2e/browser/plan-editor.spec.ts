@@ -1,10 +1,8 @@
-import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test';
+import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
 import { planFromYaml, planToYaml } from '../../lib/plan/document/plan-yaml';
 import { type Plan, roles } from '../../lib/plan/schema';
 import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
-import { type RunningConsole, startConsole } from '../testing/console';
 import {
-  createOwner,
   importPlan,
   openStep,
   openWithDelayedScripts,
@@ -17,23 +15,20 @@ import {
 } from '../testing/journey';
 import { choose, tabTo, typeInto } from '../testing/keyboard';
 import { waitForStablePosition } from '../testing/settled';
+import { type SharedConsole, test } from '../testing/shared-console';
 
 /** Tests the editor with a real browser and server: keyboard-only use, dragging, saving and concurrent edits. */
 test.describe.configure({ mode: 'serial' });
 
-let running: RunningConsole;
+let running: SharedConsole;
 let context: BrowserContext;
 let page: Page;
 let errors: string[];
 
-test.beforeAll(async ({ browser }) => {
-  running = await startConsole();
-  context = await browser.newContext({ colorScheme: 'light', reducedMotion: 'reduce' });
-  page = await context.newPage();
-  errors = pageErrors(page);
-  await createOwner(page, running.ownerLink);
+test.beforeAll(async ({ openConsole }) => {
+  ({ running, page, errors } = await openConsole());
+  context = page.context();
 });
-test.afterAll(() => running.stop(page));
 test.afterEach(() => {
   expect(errors).toEqual([]);
 });
