@@ -84,5 +84,7 @@ test('records the real-rainbond label only for specs that use the real Rainbond'
     if (record[spec]?.with?.includes('real-rainbond')) marked.push(spec);
   }
   expect(marked).toContain('e2e/smoke.lab.spec.ts');
-  expect(marked).toEqual(specs.filter((spec) => readFileSync(spec, 'utf8').includes('bundleWithRainbond(')));
+  expect(marked).toEqual(
+    specs.filter((spec) => /(bundleWithRainbond|startMixedHosts)\(/.test(readFileSync(spec, 'utf8'))),
+  );
 });
