@@ -28,11 +28,14 @@ END { put() }')
     printf -v hub ',"imageHub":{"domain":"goodrain.me","username":"admin","password":"%s"}' "$password"
   fi
   id=$(kubectl get namespace kube-system -o 'jsonpath={.metadata.uid}' | tr -d '\n' | sha256sum | cut -c1-32)
+  # Helm refuses an object without its label and annotations, so an interrupted run must not leave one.
+  manifest=$(kubectl patch --local -f - --type merge -o json -p '{"metadata":{"labels":{"app.kubernetes.io/managed-by":"Helm"},
+    "annotations":{"meta.helm.sh/release-name":"rainbond","meta.helm.sh/release-namespace":"rbd-system"}}}' <<< "$manifest")
   kubectl -n rbd-system create -f - <<< "$manifest"
   printf %s "$login" |
     kubectl -n rbd-system create secret generic rbd-hub-credentials --type=kubernetes.io/dockerconfigjson --from-file=.dockerconfigjson=/dev/stdin
-  kubectl -n rbd-system patch rainbondclusters.rainbond.io rainbondcluster --type merge --patch-file /dev/stdin <<< '{"metadata":{"labels":{"app.kubernetes.io/managed-by":"Helm"},"annotations":{"meta.helm.sh/release-name":"rainbond",
-    "meta.helm.sh/release-namespace":"rbd-system","enterprise_id":"'"$id"'"}},"spec":{"suffixHTTPHost":"'"$domain_suffix"'"'"$hub"'}}'
+  kubectl -n rbd-system patch rainbondclusters.rainbond.io rainbondcluster --type merge --patch-file /dev/stdin <<< '{"metadata":{"annotations":{"enterprise_id":"'"$id"'"}},
+    "spec":{"suffixHTTPHost":"'"$domain_suffix"'"'"$hub"'}}'
   kubectl -n rbd-system patch rainbondclusters.rainbond.io rainbondcluster --type merge --subresource=status -p '{"status":{"imagePullSecrets":{"name":"rbd-hub-credentials"}}}'
 }
 prefilled_cluster

@@ -28,6 +28,7 @@ function written({ there = '', chart = 'kind: RainbondCluster', of = target } = 
   *' get rainbondclusters'*) echo -n '${there}' ;;
   *' get secret slipway-registry '*) echo ${btoa(externalLogin)} ;;
   *' get secret '*) printf %s ${password} | base64 -w 0 ;;
+  *' patch --local '*) echo "\${@: -1}"; cat ;;
   *' get namespace '*) printf %s 0b9c ;;
   *) { echo "$*"; [[ $* != *stdin* && $* != *'-f -'* ]] || cat; } | tr -d '\\n' >> ${folder}/calls; echo >> ${folder}/calls ;;
 esac`,
@@ -42,15 +43,15 @@ esac`,
 test('prefills the registry credentials, application domain and cluster ID', () => {
   const [created = '', login = '', filled = '', status = '', ...others] = written();
   expect(others).toEqual([]);
-  expect(created).toMatch(/-f -kind: RainbondCluster$/);
+  // Helm must be able to adopt the object even if no further call succeeds.
+  expect(created).toMatch(/create -f -.*managed-by":"Helm".*release-name":"rainbond".*kind: RainbondCluster$/);
   const read = (call: string) => JSON.parse(call.slice(call.indexOf('{')));
   const auth = Buffer.from(`admin:${password}`).toString('base64');
   expect(read(login)).toEqual({ auths: { 'goodrain.me': { auth, password, username: 'admin' } } });
   expect(read(filled)).toMatchObject({
     metadata: {
-      labels: { 'app.kubernetes.io/managed-by': 'Helm' },
       // The first half of the SHA-256 of kube-system's UID.
-      annotations: { 'meta.helm.sh/release-name': 'rainbond', enterprise_id: expect.stringMatching(/^[0-9a-f]{32}$/) },
+      annotations: { enterprise_id: expect.stringMatching(/^[0-9a-f]{32}$/) },
     },
     spec: { imageHub: { domain: 'goodrain.me', username: 'admin', password } },
   });
