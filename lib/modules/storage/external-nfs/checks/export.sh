@@ -23,7 +23,8 @@ echo write
 touch "$mine/owner" && chown 12345:12345 "$mine/owner" 2> /dev/null
 echo "owner $(stat -c '%u:%g' "$mine/owner")"
 # With all_squash and anonuid=0, root can do all of the above, but other users don't own their files.
-(chmod 777 "$mine" && cd "$mine" && setpriv --reuid 12345 --regid 12345 --clear-groups touch user && stat -c 'user %u' user) 2> /dev/null
+# Root writes nothing in the open folder, where any user of the export could plant a symlink.
+(mkdir -m 777 "$mine/open" && cd "$mine/open" && setpriv --reuid 12345 --regid 12345 --clear-groups touch user && stat -c 'user %u' user) 2> /dev/null
 began=$(date +%s%N)
 dd if=/dev/zero of="$mine/sync" bs=4096 count=50 oflag=dsync 2> /dev/null && echo "sync 50 $(($(date +%s%N) - began))"
 echo "space $(df -P -B1 "$at" | awk 'NR == 2 { print $4 }')"
