@@ -1,6 +1,6 @@
-import { describe } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { testRule } from '@/lib/plan/rules/testing';
-import { withRainbond } from '@/lib/plan/samples';
+import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
 import { planEntryBalancer, planEntryName } from './rules';
 
@@ -41,6 +41,13 @@ describe('plan.entry.name', () => {
     };
   const nameOf = (length: number) => '.example'.padStart(length, 'a');
   const path = 'entry.application.address';
+
+  test('only warns about a long name that an installed Rainbond already has', () => {
+    const plan = samplePlan(at(nameOf(64)));
+    const check = (installed: Plan) => planEntryName.check({ plan, installed, facts: {}, bundle: null });
+    expect(check(plan)).toMatchObject([{ severity: 'warn' }]);
+    expect(check(samplePlan(at('lb.example')))).toMatchObject([{ severity: 'block' }]);
+  });
 
   testRule(planEntryName, {
     accepted: [

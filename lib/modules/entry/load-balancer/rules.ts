@@ -19,12 +19,17 @@ export const planEntryBalancer = rule('plan.entry.balancer', 'entry', ({ plan })
 const labelLength = 63;
 
 /** Rainbond expects an IP address as its entry, so a DNS name works only within limits. */
-export const planEntryName = rule('plan.entry.name', 'entry', ({ plan: { entry, rainbond } }): RuleFinding[] => {
+export const planEntryName = rule('plan.entry.name', 'entry', ({ plan, installed }): RuleFinding[] => {
+  const { entry, rainbond } = plan;
   if (entry.application.kind !== 'load-balancer' || rainbond.kind === 'none') return [];
   const found = entry.application.address;
   if (looksNumeric(found) || !isDnsName(found) || rainbond.values.includes('gatewayIngressIPs')) return [];
   const path = 'entry.application.address';
-  if (found.length > labelLength) return [{ severity: 'block', path, values: { problem: 'long', found } }];
+  // An installed cluster may have been repaired manually, and must stay operable.
+  const before = installed && installed.rainbond.kind !== 'none' ? installed.entry.application : null;
+  const inUse = before?.kind === 'load-balancer' && before.address === found;
+  if (found.length > labelLength)
+    return [{ severity: inUse ? 'warn' : 'block', path, values: { problem: 'long', found } }];
   return rainbond.domainSuffix === '' ? [{ severity: 'warn', path, values: { problem: 'domain', found } }] : [];
 });
 
