@@ -13,14 +13,14 @@ const table: readonly [readonly Grade[], string][] = [
     leftover.k8s leftover.kubelet leftover.etcd leftover.cni leftover.rke2 leftover.k3s leftover.longhorn leftover.ceph
     etc-hosts.valid etc-hosts.registry mac.unique
     nic.ip route.default net.matrix port.pair ip.collision net.mtu netns.podsvc vip.free vip.vrid vip.vrrp
-    lb.client mysql.reach mysql.login mysql.password mysql.readonly mysql.privileges
-    registry.reach registry.scheme registry.login registry.password registry.push registry.pull
+    lb.client mysql.reach mysql.login mysql.readonly mysql.privileges
+    registry.reach registry.scheme registry.login registry.push registry.pull
     nfs.ports nfs.versions nfs.mount etcd.health
     bundle.sha256 packages.available egress images.available chart.repository proxy.valid proxy.bypass
     api.reach api.permissions cluster.storageclass node.address node.hostname node.runtime node.ports`,
   ],
-  [['block', 'risk'], 'mysql.databases disk.data net.pods nfs.squash'],
-  [['block', 'risk', 'warn'], 'os.supported disk.used disk.avail time.skew'],
+  [['block', 'risk'], 'mysql.databases disk.data net.pods'],
+  [['block', 'risk', 'warn'], 'os.supported disk.used disk.avail time.skew nfs.squash'],
   [
     ['block', 'warn'],
     `os.kernel apparmor.tools tools.present tools.nfs tools.iscsi hostname.unique port.local.free lb.gateway lb.api
@@ -41,7 +41,7 @@ const table: readonly [readonly Grade[], string][] = [
     firewall.saved-rules product-uuid.unique net.latency net.loss`,
   ],
   [['block', 'risk'], 'cpu.x86v2 leftover.mysql'],
-  [['risk', 'warn'], 'cpu.min mem.min'],
+  [['risk', 'warn'], 'cpu.min mem.min mysql.password registry.password'],
   [['risk', 'warn', 'info'], 'service.conflict.firewall firewall.kept selinux.mode disk.size'],
   [
     ['warn', 'info'],

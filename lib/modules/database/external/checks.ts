@@ -6,6 +6,7 @@ import { onEach, type ReportOutcome, runServiceChecks, textOf } from '@/lib/pref
 import { podPasswordByHand, podPasswordSource } from '@/lib/preflight/probes/services/pod-password';
 import { checksOf } from '@/lib/preflight/probes/services/probe-check';
 import { connectFromHost, NoConnection } from '@/lib/preflight/probes/services/reach';
+import { warnIfInstalled } from '@/lib/preflight/probes/services/warn-if-installed';
 import { quote } from '@/lib/text/quote';
 import { isRefusal, MysqlClient } from './checks/client';
 import {
@@ -146,7 +147,7 @@ async function look(
     say('mysql.login', notRun('incomplete', { what: secret ? 'user' : 'credential' }));
     return 'mysql.login';
   }
-  say('mysql.password', evaluateMysqlPassword(secret.password, session.context.plan));
+  say('mysql.password', warnIfInstalled(evaluateMysqlPassword(secret.password, session.context.plan), session.context));
   let client: MysqlClient;
   try {
     client = await MysqlClient.login(stream, { user, password: secret.password });
@@ -199,7 +200,7 @@ async function use(
   if (readOnly.state !== 'passed') return 'mysql.readonly';
   // Never write to a database that contains another application's tables.
   if (databases.state !== 'passed') return 'mysql.databases';
-  say('mysql.privileges', await verifyMysqlPrivileges(client, names, session.nonce, index));
+  say('mysql.privileges', await verifyMysqlPrivileges(client, { console, region }, session.nonce, index));
   return null;
 }
 

@@ -10,6 +10,7 @@ import {
 } from '@/lib/preflight/probes/services/pod-password';
 import { NoConnection } from '@/lib/preflight/probes/services/reach';
 import { RegistryClient } from '@/lib/preflight/probes/services/registry-client';
+import { warnIfInstalled } from '@/lib/preflight/probes/services/warn-if-installed';
 import { quote } from '@/lib/text/quote';
 import {
   baseOf,
@@ -112,7 +113,7 @@ async function look(
     say('registry.login', notRun('incomplete', { what: 'credential' }));
     return 'registry.login';
   }
-  say('registry.password', evaluatePodPassword(login?.password ?? ''));
+  say('registry.password', warnIfInstalled(evaluatePodPassword(login?.password ?? ''), session.context));
   const client = new RegistryClient(base, verifiedOpener(session, host, ca), login);
   const user = login?.user ?? 'anonymous';
   const hello = await client.ask('GET', '/v2/', {}, session.signal);

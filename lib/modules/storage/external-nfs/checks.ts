@@ -6,6 +6,7 @@ import type { Probe, ProbeSession } from '@/lib/preflight/probe';
 import { onEach, runServiceChecks } from '@/lib/preflight/probes/services/answer';
 import { checksOf } from '@/lib/preflight/probes/services/probe-check';
 import { connectFromHost, NoConnection } from '@/lib/preflight/probes/services/reach';
+import { warnIfInstalled } from '@/lib/preflight/probes/services/warn-if-installed';
 import { quote } from '@/lib/text/quote';
 import { exportScript, mountNfs, parseExportTestOutput } from './checks/export-script';
 import {
@@ -176,7 +177,7 @@ async function mountTogether(session: ProbeSession, hosts: PlanHost[], storage: 
       const mounted = evaluateMount(use, storage);
       say('nfs.mount', mounted);
       if (mounted.state !== 'passed') return 'nfs.mount';
-      say('nfs.squash', evaluateSquash(use));
+      say('nfs.squash', warnIfInstalled(evaluateSquash(use), session.context));
       if (use.readOnly) return 'nfs.squash';
       say('nfs.fsync', evaluateSyncLatency(use.syncMs));
       say('nfs.space', evaluateExportSpace(use.freeBytes));

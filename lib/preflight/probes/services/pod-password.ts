@@ -10,6 +10,7 @@ export const podPasswordSource = 'Kubernetes expands `$$` and `$(NAME)` in a con
 /**
  * Rainbond's operator copies a service's password into pod specs, where the kubelet turns `$$` into `$` and replaces
  * `$(NAME)` with a defined variable. Slipway can't escape it, because the operator also uses the value as it is.
+ * The risk can be accepted: NAME may be undefined, or the Helm values may set another login.
  */
 export const evaluatePodPassword = (password: string): Outcome =>
-  expanded.test(password) ? finding('block', { problem: 'expanded' }) : passed({ problem: 'none' });
+  expanded.test(password) ? finding('risk', { problem: 'expanded' }) : passed({ problem: 'none' });

@@ -47,7 +47,7 @@ export function evaluateMysqlVersion(found: string, comment: string, plan: Plan)
 /** The entrypoints of the 5.17 console and API pass the password unquoted. */
 export function evaluateMysqlPassword(password: string, { rainbond }: Plan): Outcome {
   const split = rainbond.kind === '5.17' && /[ \t\n]/.test(password);
-  return split ? finding('block', { problem: 'whitespace' }) : evaluatePodPassword(password);
+  return split ? finding('risk', { problem: 'whitespace' }) : evaluatePodPassword(password);
 }
 
 export type ObservedDatabase = { name: string; exists: boolean; charset: string; tables: string[] };

@@ -1,6 +1,6 @@
 import { finding, type Outcome, passed } from '@/lib/preflight/check';
 import { isRefusal, type MysqlClient } from './client';
-import { isLeftover, tableName, tablePrefix } from './judge';
+import { isLeftover, type ObservedDatabase, tableName, tablePrefix } from './judge';
 
 const name = (text: string) => `\`${text.replaceAll('`', '``')}\``;
 
@@ -12,10 +12,13 @@ const name = (text: string) => `\`${text.replaceAll('`', '``')}\``;
  */
 export async function verifyMysqlPrivileges(
   client: MysqlClient,
-  databases: string[],
+  { console, region }: Record<'console' | 'region', ObservedDatabase>,
   nonce: string,
   index: number,
 ): Promise<Outcome> {
+  const databases = [console.name, region.name];
+  // Only Django's own tables have foreign keys, so REFERENCES is needed only for the console's first start.
+  const needsReferences = !console.tables.includes('auth_permission');
   const now = await serverTime(client);
   await dropLeftovers(client, databases, now);
   const table = tableName(now, nonce, index);
@@ -38,8 +41,9 @@ export async function verifyMysqlPrivileges(
           `SELECT id FROM ${full}`,
           `ALTER TABLE ${full} ADD COLUMN more INT`,
           `CREATE INDEX word_index ON ${full} (word)`,
-          // Only the console's database, the first, has foreign keys. MySQL requires REFERENCES to create them.
-          ...(database === databases[0] ? [`ALTER TABLE ${full} ADD FOREIGN KEY (more) REFERENCES ${full} (id)`] : []),
+          ...(needsReferences && database === console.name
+            ? [`ALTER TABLE ${full} ADD FOREIGN KEY (more) REFERENCES ${full} (id)`]
+            : []),
           `UPDATE ${full} SET word = 'changed' WHERE id = 1`,
           `DELETE FROM ${full} WHERE id = 1`,
           `DROP TABLE ${full}`,
