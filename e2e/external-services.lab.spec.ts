@@ -67,6 +67,7 @@ test.beforeAll(async ({ browser }) => {
   if (kept) ({ platform, state } = await reopenPlatform<typeof state>(browser, kept));
   else {
     await bundleWithRainbond('mysql');
+    await lab.run('reference-app');
     const facts = await lab.fresh(4);
     platform = await newSlipway(browser, { ...facts, hosts: facts.hosts.slice(0, 3) });
     await save();
@@ -130,7 +131,9 @@ test('installs Rainbond without a database or registry in the cluster', { tag: '
   await page.goto(plan);
   await review(page);
   await install(page);
-  await Promise.all([waitForRainbondInstall(page, 30), storageForRainbond().then(() => lowerCpuRequests())]);
+  // While control planes join, HAProxy can send a request to an API server that is still starting.
+  const labSetup = storageForRainbond().then(() => expect(() => lowerCpuRequests()).toPass(patiently));
+  await Promise.all([waitForRainbondInstall(page, 30), labSetup]);
   expect(await lab.kubectl('node1', 'get pods -A -o name')).not.toMatch(/rbd-hub|rbd-db|mysql/);
   expect(await queryMysql('SELECT nick_name FROM console.user_info')).toContain((await login()).user);
 });
