@@ -92,6 +92,7 @@ describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
   /** The number of copies during which a user is added to the old console. */
   let busyCopies: number;
   let requests: string[];
+  const saved = 'lib/slipway/console-migration';
   const write = (name: string, text: string) => writeFileSync(path.join(lab, name), text, { mode: 0o755 });
   const read = (name: string) => readFileSync(path.join(lab, name), 'utf8').trim();
   const exists = (name: string) => existsSync(path.join(lab, name));
@@ -108,7 +109,7 @@ describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
   beforeAll(async () => {
     server = createServer(async (request, response) => {
       requests.push(`${request.url} ${Buffer.concat(await request.toArray())}`);
-      if (exists('cluster/state') && busyCopies > 0) addUser('docker', `late-${busyCopies--}`);
+      if (exists(`${saved}/database.jsonl`) && busyCopies > 0) addUser('docker', `late-${busyCopies--}`);
       response.end(`response to ${request.url}`);
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -194,8 +195,9 @@ describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
   test('saves and replaces existing rows, copies files, then stops the old container and disables its restart', async () => {
     expect(await move()).toBeNull();
     expect(users('cluster')).toEqual(['wei']);
-    const saved = 'lib/slipway/console-migration';
-    expect(read(`${saved}/${readdirSync(path.join(lab, saved))[0]}`)).toContain('stranger');
+    expect(
+      read(`${saved}/${readdirSync(path.join(lab, saved)).find((name) => name.startsWith('replaced-'))}`),
+    ).toContain('stranger');
     expect(read('cluster/data/media/logo.png')).toBe('logo');
     expect([read('docker/running'), read('docker/restart')]).toEqual(['false', 'no']);
     const component = read('cluster/component.yaml');
@@ -238,7 +240,7 @@ describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
     busyCopies = 4;
     expect((await move())?.out).toContain('changed during each of 3 copies');
     expect(read('docker/running')).toBe('true');
-    rmSync(path.join(lab, 'cluster/state'));
+    rmSync(path.join(lab, saved, 'database.jsonl'));
     expect(await move()).toBeNull();
     expect(users('cluster')).toEqual(['wei', 'late-4', 'late-3', 'late-2', 'late-1']);
   });
@@ -273,10 +275,12 @@ describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
     expect(read('docker/restart')).toBe('always');
   });
 
-  test('a container that stopped before the copy does not count as moved', async () => {
+  test('a container that stopped after an interrupted move does not count as moved', async () => {
+    write('docker/stuck', '');
+    await move();
     write('docker/running', 'false');
     const book = runbook(compileConsoleMigration);
-    expect((await carryOut({ ...book, steps: book.steps.slice(-1) }))?.out).toContain('before its data was copied');
+    expect((await carryOut({ ...book, steps: book.steps.slice(-1) }))?.out).toContain('may have newer data');
   });
 
   test('a repeated migration never overwrites the moved console', async () => {
@@ -286,6 +290,37 @@ describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
     write('docker/running', 'true');
     expect((await move())?.out).toContain('already moved');
     expect(users('cluster')).toEqual(['wei', 'li']);
+  });
+
+  test.each([
+    ['a platform restore removed the new console', () => rmSync(path.join(lab, 'cluster/component.yaml'))],
+    [
+      'an earlier release moved the console',
+      () => {
+        rmSync(path.join(lab, saved, `moved-${old.container}`));
+        for (const name of ['rows.new', 'restart-policy']) write(`${saved}/${name}`, 'no');
+      },
+    ],
+  ])('refuses another copy until a rollback, after %s', async (_, prepare) => {
+    write('docker/restart', 'no');
+    await move();
+    addUser('cluster', 'li');
+    rmSync(path.join(lab, 'cluster/state'));
+    prepare();
+    for (const running of ['false', 'true']) {
+      write('docker/running', running);
+      expect(await move()).toEqual({ action: 'console-inspect', out: expect.stringContaining('already moved') });
+    }
+    expect(users('cluster')).toEqual(['wei', 'li']);
+    expect(await rollBack()).toBeNull();
+    expect(await move()).toBeNull();
+    expect(users('cluster')).toEqual(['wei']);
+  });
+
+  test('keeps the rows of tables that the old console does not have', async () => {
+    sql('cluster', 'CREATE TABLE wp_posts AS SELECT 7 AS id');
+    expect(await move()).toBeNull();
+    expect(sql('cluster', 'SELECT id FROM wp_posts')).toEqual([{ id: 7 }]);
   });
 
   test.each([

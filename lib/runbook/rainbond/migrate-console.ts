@@ -187,7 +187,7 @@ function stepsBack(target: ConsoleTarget, old: DockerConsole): Step[] {
       host: old.host,
       phase: 'return',
       needs: [],
-      observe: `${oldConsole}\n[ ! -e "$move_folder/restart-policy" ] && old_runs && old_responds || exit 1`,
+      observe: `${oldConsole}\n[ ! -e "$move_folder/restart-policy" ] && ! was_moved && old_runs && old_responds || exit 1`,
       act: `${oldConsole}\nstart_old`,
       verify: `${oldConsole}\n${waitFor}\nwait_for 300 'the old console' old_responds`,
       deadlineSeconds: { verify: 330 },

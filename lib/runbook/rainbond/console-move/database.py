@@ -87,6 +87,7 @@ def load_table(table, names, rows):
             print(f'Skipped column {table}.{name}, which this Rainbond release does not use')
     fields = ', '.join(f'`{names[index]}`' for index in used)
     insert = 'INSERT INTO `{}` ({}) VALUES ({})'.format(table, fields, ', '.join([placeholder] * len(used)))
+    query(f'DELETE FROM `{table}`')
     for number, row in enumerate(rows, 1):
         values = [base64.b64decode(value['base64']) if isinstance(value, dict) else value for value in row]
         try:
@@ -115,8 +116,6 @@ def load():
         print('Both consoles use the same database, so no rows are copied')
         return
     known = tables()
-    for table in known:
-        query(f'DELETE FROM `{table}`')
     total = 0
     for header in iter(read, 'end'):
         rows = [read() for _ in range(header['rows'])]

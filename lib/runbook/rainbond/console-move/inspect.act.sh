@@ -12,10 +12,9 @@ temporary=$(of_old '{{.HostConfig.AutoRemove}}') || fail "Cannot inspect contain
 mounted=$(of_old '{{range .Mounts}}{{if eq .Destination "/app/data"}}{{.Source}}{{end}}{{end}}')
 [ -z "$mounted" ] || [ "$mounted" -ef "$data_folder" ] || fail "Container $container stores its data in $mounted, not in $data_folder. Correct the container or the folder in the form"
 state=$(move_state) || fail 'This host cannot reach the Kubernetes API. Check the firewall and the admin networks, then retry'
-if ! old_runs; then
-  case $state in copied | moved) exit 0 ;; esac
-  fail "Container $container is not running. Run docker start $container, then retry"
-fi
+if [ "$state" = moved ] && was_moved && ! old_runs; then exit 0; fi
+refuse_second_copy "$state"
+old_runs || fail "Container $container is not running. Run docker start $container, then retry"
 if in_old sh -c 'command -v k3s' > /dev/null; then
   fail "Container $container is a Rainbond quick install with its own cluster, so stopping it would stop its applications. Export the applications from it instead"
 fi

@@ -11,6 +11,6 @@ new_ready() {
   return 1
 }
 
-# Empty, `copying`, `copied` or `moved`. It is stored on the component, so a rollback resets it.
+# Empty or `moved`. It is stored on the component, so a rollback resets it.
 move_state() { of_new 'jsonpath={.metadata.annotations.slipway\.io/console-move}'; }
-record_state() { kubectl -n rbd-system annotate --overwrite rbdcomponents.rainbond.io rbd-app-ui "slipway.io/console-move=$1" > /dev/null; }
+record_moved() { kubectl -n rbd-system annotate --overwrite rbdcomponents.rainbond.io rbd-app-ui slipway.io/console-move=moved > /dev/null; }

@@ -32,8 +32,7 @@ mkdir -p "$move_folder"
 cd "$move_folder" || exit 1
 state=$(move_state)
 if old_runs; then
-  [ "$state" != moved ] || fail "The console was already moved, and another copy would overwrite its changes. Stop container $container, or roll back first"
-  record_state copying
+  refuse_second_copy "$state"
   replaced=$(mktemp "$move_folder/replaced-$(date -u +%Y%m%dT%H%M%S)-XXX.jsonl")
   in_new python3 -c "$database_program" dump < /dev/null > "$replaced"
   sync "$replaced"
@@ -45,10 +44,9 @@ if old_runs; then
     [ "$attempt" != 3 ] || fail 'The old console changed during each of 3 copies, and is still running. Ask all users to sign out, pause API clients, then retry'
     echo 'The old console changed during the copy'
   done
-  record_state copied
-elif [ "$state" != copied ] && [ "$state" != moved ]; then
-  fail "Container $container stopped before its data was copied. Run docker start $container, then retry"
+  stop_old
+elif ! was_moved; then
+  fail "Container $container stopped before the move finished, so it may have newer data. Run docker start $container, then retry"
 fi
-stop_old
-record_state moved
+record_moved
 rm -f database.jsonl latest.jsonl files.tar adaptor.tar.gz
