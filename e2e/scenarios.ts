@@ -509,4 +509,11 @@ export const aliases: Scenario[] = [
     command: spec('onto-existing'),
     minutes: 6,
   },
-].map((alias) => ({ ...alias, about: `part of ${alias.partOf}` }));
+  {
+    name: 'move-console',
+    about: 'the review page of console-from-docker, without hosts',
+    partOf: 'console-from-docker',
+    command: ['e2e', 'e2e/browser/move-console.spec.ts'],
+    minutes: 1,
+  },
+].map((alias) => ({ ...alias, about: alias.about ?? `part of ${alias.partOf}` }));

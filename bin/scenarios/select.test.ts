@@ -32,9 +32,10 @@ describe('scenario definitions', () => {
     }
   });
 
-  test.each(aliases)('alias $name runs a spec of $partOf', ({ name, command, partOf = '' }) => {
+  test.each(aliases)('alias $name runs a browser spec or a spec of $partOf', ({ name, command, partOf = '' }) => {
     expect(scenarios.map((each) => each.name)).not.toContain(name);
-    expect(named(partOf).command).toEqual(expect.arrayContaining(command));
+    const allowed = [...named(partOf).command, 'e2e', ...files.filter((file) => file.startsWith('e2e/browser/'))];
+    expect(allowed).toEqual(expect.arrayContaining(command));
   });
 
   test('every test that needs lab hosts is in a scenario', () => {
