@@ -5,15 +5,7 @@ import { entryOf, installPlatform, newSlipway, type Platform } from './recovery/
 import { requestThroughGateway, signIn } from './smoke/ready';
 import { changePlan } from './testing/change-plan';
 import { container, installDocker, startDockerConsole } from './testing/docker-console';
-import {
-  checkHosts,
-  field,
-  newCredential,
-  openStep,
-  planAddress,
-  waitForHostFacts,
-  waitForSave,
-} from './testing/journey';
+import { acceptKey, field, newCredential, openStep, planAddress, waitForSave } from './testing/journey';
 import { lab } from './testing/lab';
 import { planApi } from './testing/plan-api';
 import { bundleWithRainbond, choose, mysql, realRainbond } from './testing/rainbond';
@@ -50,7 +42,11 @@ test.beforeAll(async ({ browser }) => {
 test.afterEach(() => process.env.SLIPWAY_E2E_KEEP && platform && savePlatformForReuse(platform, state));
 test.afterAll(() => kept || lab.end(platform?.running, platform?.page));
 
-const start = (to: 'move' | 'back') => planApi(platform.page, plan).start('migrate-console', { host: 'docker', to });
+async function start(to: 'move' | 'back') {
+  const api = planApi(platform.page, plan);
+  await api.idle();
+  return api.start('migrate-console', { host: 'docker', to });
+}
 const applicationsAt = async (address: string) => (await (await signIn(address, login)).applications()).sort();
 const inRainbond = (args: string) => lab.kubectl('node1', `-n rbd-system ${args}`);
 const containerState = async () =>
@@ -83,9 +79,7 @@ test('the Docker host is added to the plan without a role', async () => {
       .slice(0, 1)
       .flatMap((node) => [node, { ...node, name: 'docker', address: docker.address, roles: [] }]);
   });
-  await checkHosts(page);
-  await page.getByRole('button', { name: 'Accept docker' }).click({ timeout: 120_000 });
-  await waitForHostFacts(page, 'docker');
+  await acceptKey(page, 'docker');
 });
 
 test('the console in Docker deploys an application', async () => {
@@ -94,7 +88,7 @@ test('the console in Docker deploys an application', async () => {
     "get rainbondcluster rainbondcluster -o 'jsonpath={.spec.imageHub.username}:{.spec.imageHub.password}'",
   );
   await pushImage(`https://${entry}`, auth, `${(await lab.run('reference-app')).trim()}/web`, image);
-  const shop = await (await signIn(docker.address, login)).deploy('shop', { image, volume: false });
+  const shop = await (await signIn(docker.address, login)).deploy('shop', { image, volume: false, gateway: entry });
   state.domain = shop.host;
   expect(await shop.read()).toContain('Reference application');
   await lab.ssh(docker.name, 'cd /root/rainbonddata && mkdir -p media/uploads && printf logo > media/uploads/logo.png');

@@ -57,9 +57,12 @@ export type RainbondConsole = {
   applications(): Promise<string[]>;
   /**
    * Deploys the test server and waits until it responds through the gateway. Replaces an application with the same
-   * name.
+   * name. Set `gateway` for a console outside the cluster.
    */
-  deploy(name: string, options?: { volume?: boolean; timeoutMs?: number; image?: string }): Promise<Application>;
+  deploy(
+    name: string,
+    options?: { volume?: boolean; timeoutMs?: number; image?: string; gateway?: string },
+  ): Promise<Application>;
 };
 
 /** The install's test server, which stays in the built-in registry (lib/runbook/rainbond/test-server.ts). */
@@ -242,7 +245,7 @@ export async function signIn(entry: string, { user, password }: Login, consolePo
     addComponent,
     addSourceComponent,
     applications: async () => (await groups()).map(({ group_name }) => group_name),
-    async deploy(name, { volume = true, timeoutMs = usualTimeoutMs, image = testImage } = {}) {
+    async deploy(name, { volume = true, timeoutMs = usualTimeoutMs, image = testImage, gateway = entry } = {}) {
       const server = await addComponent(await createApplication(name), {
         name: 'server',
         image,
@@ -252,7 +255,7 @@ export async function signIn(entry: string, { user, password }: Login, consolePo
       });
       const host = await server.publish();
       await server.deploy(timeoutMs);
-      const ask = (method: string, path: string) => requestThroughGateway(entry, host, method, path);
+      const ask = (method: string, path: string) => requestThroughGateway(gateway, host, method, path);
       await until(`${host} at the entry`, timeoutMs, () => ask('GET', '/'));
       return {
         alias: server.alias,

@@ -46,7 +46,8 @@ export async function startDockerConsole(
     `docker rm -f ${container}; rm -rf /root/rainbonddata /root/migrations
 docker run -d --name ${container} --restart always -p 7070:7070 -v /root/rainbonddata:/app/data -v /root/migrations:/app/ui/console/migrations \
   -v /srv/shared/region:/app/region/ssl -e REGION_URL=${data.apiAddress} -e REGION_HTTP_DOMAIN=${data.defaultDomainSuffix} \
-  -e REGION_TCP_DOMAIN=${data.defaultTCPHost} -e WORKERS=1 -e DISABLE_DEFAULT_APP_MARKET=true -e RAINBOND_TELEMETRY_DISABLED=true ${image}`,
+  -e REGION_TCP_DOMAIN=${data.defaultTCPHost} -e WORKERS=1 -e DISABLE_DEFAULT_APP_MARKET=true -e RAINBOND_TELEMETRY_DISABLED=true \
+  -e FIRST_DEPLOY_REPORT_URL=http://127.0.0.1:9/ -e DISABLE_FIRST_DEPLOY_SWEEPER=1 ${image}`,
   );
   const api = `http://${address}:7070/console`;
   const status = () => fetch(`${api}/config/info`).then((response) => response.status, String);

@@ -172,7 +172,7 @@ export async function addHost(page: Page, name: string, address: string, roles: 
   await acceptKey(page, name);
 }
 
-async function acceptKey(page: Page, name: string): Promise<void> {
+export async function acceptKey(page: Page, name: string): Promise<void> {
   await checkHosts(page);
   const accept = page.getByRole('button', { name: `Accept ${name}` });
   await expect(accept).toBeVisible();
