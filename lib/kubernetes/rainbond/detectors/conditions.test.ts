@@ -12,7 +12,7 @@ import {
   rbdComponent,
   waiting,
 } from '../testing/rainbond-fixture';
-import { conditionGraceMs } from './conditions';
+import { conditionGraceMs, neverTrue } from './conditions';
 
 const with_ = (type: string, reason: string, message: string, since?: number) => ({
   cluster: cluster([condition(type, reason, message, since)]),
@@ -195,4 +195,15 @@ describe('other conditions', () => {
     expect(kinds(with_('KubernetesVersion', 'UnsupportedVersion', '1.12'))).toEqual(['operator condition']);
     expect(kinds(with_('KubernetesVersion', 'UnsupportedVersion', '1.12', conditionGraceMs - 1))).toEqual([]);
   });
+});
+
+it.each([
+  ['nfs-provisioner', { rainbondVolumeSpecRWX: { storageClassName: 'nfs' } }, true],
+  ['rbd-hub', { imageHub: { domain: 'registry.example' } }, true],
+  ['nfs-provisioner', {}, false],
+  ['rbd-hub', { imageHub: { domain: 'goodrain.me' } }, false],
+  ['rbd-api', { rainbondVolumeSpecRWX: { storageClassName: 'nfs' } }, false],
+])('ignores Running only if it waits for an unused component: %s with %j', (name, spec, ignored) => {
+  const running = condition('Running', 'RbdComponentNotReady', `rbdcomponent(${name}) not ready`);
+  expect(neverTrue(running, { spec })).toBe(ignored);
 });

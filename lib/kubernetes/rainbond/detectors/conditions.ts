@@ -1,3 +1,4 @@
+import { idleComponents } from '@/lib/idle-components';
 import { type DiagnosisContext, nameOf, type Symptom } from '../look';
 import { type RainbondCluster, timeOf } from '../objects';
 import { databaseSymptom } from './database-fault';
@@ -32,6 +33,9 @@ export function neverTrue({ type, reason, message = '' }: Condition, cluster: Ra
       // The operator includes the image repository's port in the DNS lookup.
       return lookedUp(message).includes(':');
     case 'Running': {
+      // The operator also waits for components that an external service replaces.
+      if (reason === 'RbdComponentNotReady')
+        return idleComponents(cluster?.spec ?? {}).some((name) => message.includes(`(${name})`));
       const others = cluster?.status?.conditions?.filter((each) => each.type !== type && each.status === 'False') ?? [];
       return reason === 'PrecheckNotReady' && others.every((each) => neverTrue(each, cluster));
     }
