@@ -4,8 +4,8 @@
 : "${wanted_hosts?how many hosts they must spread over}"
 
 replicas() { kubectl -n rbd-system get rbdcomponents.rainbond.io rbd-app-ui -o 'jsonpath={.spec.replicas}'; }
-pods() { # NAME NODE READY of those that are not on their way out
-  kubectl -n rbd-system get pods -o 'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{$ready := "False"}}{{range .status.conditions}}{{if eq .type "Ready"}}{{$ready = .status}}{{end}}{{end}}{{.metadata.name}} {{.spec.nodeName}} {{$ready}}{{"\n"}}{{end}}{{end}}' | grep '^rbd-app-ui-' || true
+pods() { # NAME NODE READY of each replica that isn't terminating
+  kubectl -n rbd-system get pods -o 'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{$ready := "False"}}{{range .status.conditions}}{{if eq .type "Ready"}}{{$ready = .status}}{{end}}{{end}}{{.metadata.name}} {{.spec.nodeName}} {{$ready}}{{"\n"}}{{end}}{{end}}' | grep '^rbd-app-ui-' | grep -v '^rbd-app-ui-migrations-' || true
 }
 raised() {
   local have

@@ -152,6 +152,12 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
     expect(await consoleObserve()).toMatchObject({ code: 0 });
   });
 
+  test('doesn’t count the migration Job’s pod as a console replica', async () => {
+    components(component('rbd-app-ui', 2, well(2)));
+    api.relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-migrations-x', 'node-2')]);
+    expect(await consoleObserve()).toMatchObject({ code: 1, out: '1 of 2 console replicas are ready\n' });
+  });
+
   test('rejects replicas that share a host, are terminating or were scaled down', async () => {
     components(component('rbd-app-ui', 2, well(2)));
     api.relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-1')]);
