@@ -3,10 +3,18 @@
 : "${etcd_endpoints?ADDRESS:PORT of each member, separated by spaces}"
 
 etcd_takes() { # CA CERTIFICATE KEY ENDPOINT
-  local said
+  local said host=${4%:*} match=-verify_hostname
+  # Rainbond's clients also check the names in the server's certificate.
+  [[ $host == *[!0-9.]* ]] || match=-verify_ip
   said=$(printf 'GET /health HTTP/1.1\r\nHost: etcd\r\nConnection: close\r\n\r\n' |
-    timeout 8 openssl s_client -connect "$4" -CAfile "$1" -cert "$2" -key "$3" -verify_return_error -quiet 2>&1) || true
-  case $said in *'"health":"true"'*) return 0 ;; esac
+    timeout 8 openssl s_client -connect "$4" -CAfile "$1" -cert "$2" -key "$3" "$match" "$host" -verify_return_error -quiet 2>&1) || true
+  case $said in
+    *'"health":"true"'*) return 0 ;;
+    *'address mismatch'* | *[Hh]'ostname mismatch'*)
+      echo "The server certificate of etcd at $4 is not valid for $host. Add it to the certificate, or use an address that the certificate lists"
+      return 1
+      ;;
+  esac
   printf 'etcd at %s does not accept %s: %s\n' "$4" "$2" "$(printf %s "$said" | tail -n 1)"
   return 1
 }

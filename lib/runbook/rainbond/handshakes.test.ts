@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -45,7 +45,7 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
         `${name}.crt`,
         ...more,
       );
-    const issue = (name: string, ca: string, subject = name, serial = ['-CAcreateserial']) => {
+    const issue = (name: string, ca: string, subject = name, options = ['-CAcreateserial']) => {
       openssl(
         'req',
         '-newkey',
@@ -71,7 +71,7 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
         `${ca}.crt`,
         '-CAkey',
         `${ca}.key`,
-        ...serial,
+        ...options,
         '-out',
         `${name}.crt`,
       );
@@ -86,7 +86,8 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
     beforeAll(async () => {
       authority('ca');
       authority('other-ca');
-      issue('server', 'ca');
+      writeFileSync(at('names'), 'subjectAltName=IP:127.0.0.1');
+      issue('server', 'ca', 'server', ['-CAcreateserial', '-extfile', 'names']);
       // Like the operator's certificates, the server certificate has its CA's subject and serial and no authority key
       // ID.
       authority('region-ca', '-set_serial', '2019');
@@ -127,9 +128,9 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
     const script = (text: string) => text.replace(/^export PATH.*\n/, '').replaceAll('/run/', `${folder}/`);
 
     describe('rbd-etcd-secret', () => {
-      const step = () => {
+      const step = (host = '127.0.0.1') => {
         const rainbond = rainbondSchema.parse({ kind: '5.17' });
-        const target = targetOf(planWith({ rainbond }), { kubernetesEtcd: [`127.0.0.1:${port()}`] });
+        const target = targetOf(planWith({ rainbond }), { kubernetesEtcd: [`${host}:${port()}`] });
         return rainbondEtcdSecret(target) ?? expect.fail('no step');
       };
       const secretOf = (client: string, ca = 'ca') =>
@@ -160,6 +161,13 @@ describe.skipIf(!has('kubectl', 'version', '--client') || !has('openssl', 'versi
         secretOf('client', 'other-ca');
         expect((await runWithKubectl(api, script(step().verify))).code).toBe(1);
         expect((await runWithKubectl(api, script(step().observe))).code).toBe(1);
+      });
+      test('fails when the server certificate doesn’t list the endpoint', async () => {
+        secretOf('client');
+        expect(await runWithKubectl(api, script(step('localhost').verify))).toMatchObject({
+          code: 1,
+          out: expect.stringContaining('is not valid for localhost'),
+        });
       });
       test('reports which key is missing', async () => {
         api.relist('/api/v1/namespaces/rbd-system/secrets', [
