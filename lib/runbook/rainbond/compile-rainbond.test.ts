@@ -6,6 +6,7 @@ import { inOrder } from '../export-shell';
 import { render } from '../render';
 import { compileRainbond } from './compile-rainbond';
 import { planWith, targetOf } from './testing';
+import { chartValues } from './values';
 
 const kubernetes = { ...planWith().kubernetes, distribution: 'existing' as const, kubeconfig: 'old-cluster' };
 const runner = { host: 'node-1', kubeconfig: 'secret' as const, zstd: true };
@@ -76,4 +77,15 @@ test('omits steps for disabled features', () => {
   expect(actions).not.toContain('rainbond-dns');
   expect(actions).not.toContain('rainbond-etcd-secret');
   expect(actions).toContain('rainbond-ready');
+});
+
+test('uses an external etcd over plain HTTP without a Secret', () => {
+  const etcd = etcdSchema.parse({ kind: 'external', endpoints: ['http://10.0.0.61:2379'] });
+  const target = existing({ rainbond: rainbondSchema.parse({ kind: '5.17' }), etcd });
+  const { steps, secrets } = compileRainbond(target);
+  expect(steps.map(({ action }) => action)).not.toContain('rainbond-etcd-secret');
+  expect(secrets.map(({ id }) => id)).not.toContain('etcd-ca');
+  expect(chartValues(target)).toMatchObject({
+    Cluster: { etcd: { enable: true, endpoints: ['10.0.0.61:2379'], secretName: '' } },
+  });
 });

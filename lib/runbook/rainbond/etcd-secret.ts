@@ -3,7 +3,7 @@ import { scriptFile } from '@/lib/text/script-file';
 import type { Step } from '../runbook';
 import { file, stepId } from '../step';
 import { clusterStep } from './cluster-step';
-import { etcdEndpoints, etcdSecretName, etcdSecrets } from './etcd';
+import { etcdEndpoints, etcdSecretName, etcdSecrets, needsEtcdSecret } from './etcd';
 import type { RainbondTarget } from './target';
 
 const folder = '/run/slipway/rainbond-etcd-secret';
@@ -17,11 +17,10 @@ const proveFunctions = (endpoints: string[]) =>
  * external etcd. Documented paths are unreliable, so files are used only if every member accepts them.
  */
 export function rainbondEtcdSecret(target: RainbondTarget): Step | null {
-  const endpoints = etcdEndpoints(target);
-  if (endpoints.length === 0) return null;
+  if (!needsEtcdSecret(target)) return null;
   const external = target.plan.etcd.kind === 'external';
   const own = [`${folder}/ca.pem`, `${folder}/certificate.pem`, `${folder}/key.pem`] as const;
-  const prove = proveFunctions(endpoints);
+  const prove = proveFunctions(etcdEndpoints(target));
   return clusterStep(target, {
     action: 'rainbond-etcd-secret',
     phase: 'rainbond',

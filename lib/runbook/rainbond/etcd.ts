@@ -19,3 +19,9 @@ export function etcdEndpoints({ plan: { etcd }, rainbond, kubernetesEtcd }: Rain
       return etcd.endpoints.map((endpoint) => endpoint.replace(/^https?:\/\//, ''));
   }
 }
+
+/** An external etcd may use plain HTTP, in which case the plan has no client certificate. */
+export function needsEtcdSecret(target: RainbondTarget): boolean {
+  const { etcd } = target.plan;
+  return etcdEndpoints(target).length > 0 && (etcd.kind !== 'external' || etcd.credential !== '');
+}

@@ -16,7 +16,7 @@ import { consoleHttpsSecrets, rainbondConsoleHttps } from './console-https';
 import { administratorSecret, consoleSetupSteps } from './console-setup';
 import { rainbondDns } from './dns';
 import { rainbondEntryPorts } from './entry-proof';
-import { etcdEndpoints, etcdSecrets } from './etcd';
+import { etcdEndpoints, etcdSecrets, needsEtcdSecret } from './etcd';
 import { rainbondEtcdSecret } from './etcd-secret';
 import { existingRegistryTrust } from './existing-registry-trust';
 import { rainbondBudgets } from './failover';
@@ -145,7 +145,7 @@ export function rainbondSecrets(target: RainbondTarget): SecretSpec[] {
     add(databaseSecret, plan.database.credential, 'password');
   if (plan.registry.kind === 'external' && plan.registry.credential)
     add(registrySecret, plan.registry.credential, 'password');
-  if (plan.etcd.kind === 'external' && etcdEndpoints(target).length > 0) {
+  if (plan.etcd.kind === 'external' && needsEtcdSecret(target)) {
     add(etcdSecrets.ca, plan.etcd.credential, 'ca');
     add(etcdSecrets.certificate, plan.etcd.credential, 'certificate');
     add(etcdSecrets.key, plan.etcd.credential, 'key');

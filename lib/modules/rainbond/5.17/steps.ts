@@ -2,7 +2,7 @@ import { installVersionOf } from '@/lib/plan/images/rainbond-images';
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
 import { missingForHa } from '@/lib/plan/rainbond/rainbond-ha';
 import type { Document } from '@/lib/runbook/overridden-file';
-import { etcdEndpoints, etcdSecretName } from '@/lib/runbook/rainbond/etcd';
+import { etcdEndpoints, etcdSecretName, needsEtcdSecret } from '@/lib/runbook/rainbond/etcd';
 import type { RainbondTarget } from '@/lib/runbook/rainbond/target';
 import { databasesOf, imageHubOf, operatorVariables, placesOf } from '@/lib/runbook/rainbond/values-common';
 import type { RainbondSteps } from '../../module';
@@ -18,6 +18,8 @@ function values(target: RainbondTarget): Document {
   const { plan, rainbond } = target;
   const storage = storageClassOf(plan);
   const endpoints = etcdEndpoints(target);
+  // Without a Secret, the operator configures the components for plain HTTP.
+  const secretName = needsEtcdSecret(target) ? etcdSecretName : '';
   return {
     useK3sContainerd: target.containerdRuntimePath.includes(k3sFolder),
     operator: {
@@ -28,7 +30,7 @@ function values(target: RainbondTarget): Document {
       enableHA: rainbond.kind === '5.17' && rainbond.enableHA && missingForHa(plan).length === 0,
       enableEnvCheck: false,
       imageHub: imageHubOf(target),
-      etcd: endpoints.length > 0 ? { enable: true, endpoints, secretName: etcdSecretName } : { enable: false },
+      etcd: endpoints.length > 0 ? { enable: true, endpoints, secretName } : { enable: false },
       RWX: storage?.shared
         ? { enable: true, type: 'none', config: { storageClassName: storage.name } }
         : { enable: false },
