@@ -3,7 +3,7 @@ import { testFix } from '@/lib/plan/fixes/testing';
 import { testRule } from '@/lib/plan/rules/testing';
 import { withRainbond } from '@/lib/plan/samples';
 import { type Plan, rainbondSchema, storageSchema } from '@/lib/plan/schema';
-import { planRainbondHa, setEnableHa } from './rules';
+import { planRainbondHa, planRainbondLogin, setEnableHa } from './rules';
 
 describe('set-enable-ha', () => {
   testFix(setEnableHa, [
@@ -72,6 +72,34 @@ describe('plan.rainbond.ha', () => {
           },
           { severity: 'block', section: 'storage', path: 'storage.kind', values: { problem: 'storage', hosts: 3 } },
         ],
+      },
+    ],
+  });
+});
+
+describe('plan.rainbond.login', () => {
+  const anonymous =
+    (kind: '5.17' | '6.x', values = '') =>
+    (plan: Plan) =>
+      withRainbond(plan, kind, ({ registry, rainbond }) => {
+        Object.assign(registry, { user: '', credential: '' });
+        Object.assign(rainbond, { values });
+      });
+
+  testRule(planRainbondLogin, {
+    accepted: [
+      { title: 'a registry with a login', plan: (plan) => withRainbond(plan, '5.17') },
+      {
+        title: 'a login in the chart values',
+        plan: anonymous('5.17', 'Cluster: {imageHub: {username: a, password: b}}'),
+      },
+      { title: 'Rainbond 6.x without a login', plan: anonymous('6.x') },
+    ],
+    rejected: [
+      {
+        title: 'Rainbond 5.17 without a login',
+        plan: anonymous('5.17'),
+        findings: [{ severity: 'block', path: 'registry.credential', values: {} }],
       },
     ],
   });

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { fix } from '@/lib/plan/fixes/fix';
+import { rawValuesOf } from '@/lib/plan/overrides/chart-values';
+import { overrideAt } from '@/lib/plan/overrides/override-keys';
 import { missingForHa } from '@/lib/plan/rainbond/rainbond-ha';
 import { type RuleFinding, rule } from '@/lib/plan/rule';
 import type { Plan } from '@/lib/plan/schema';
@@ -38,4 +40,12 @@ export const planRainbondHa = rule('plan.rainbond.ha', 'rainbond', ({ plan }) =>
   ];
 });
 
-export default [planRainbondHa];
+/** The operator starts most components only after it has logged in to the registry, and it refuses an empty login. */
+export const planRainbondLogin = rule('plan.rainbond.login', 'registry', ({ plan }) => {
+  const { rainbond, registry } = plan;
+  if (rainbond.kind !== '5.17' || registry.kind !== 'external' || registry.credential !== '') return [];
+  if (overrideAt(rawValuesOf(plan) ?? {}, ['Cluster', 'imageHub', 'password'])) return [];
+  return [{ severity: 'block', path: 'registry.credential' }];
+});
+
+export default [planRainbondHa, planRainbondLogin];
