@@ -240,6 +240,8 @@ export type RainbondTraits<C = Rainbond> = {
   etcd?: true;
   /** The builder supports the Docker daemon, and a Rainbond console in Docker can be migrated into the cluster. */
   docker?: true;
+  /** Each console pod derives its own key for signing sessions, so replicas reject each other's logins. */
+  singleConsole?: true;
   /** Replica count of the API, worker and registry. */
   replicas(chosen: C): number;
   /** Returns the settings with more replicas, or null if there are enough. Limited to the number of gateways. */

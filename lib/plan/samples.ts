@@ -44,6 +44,7 @@ export function withRainbond(plan: Plan, kind: '5.17' | '6.x' = '6.x', change: (
     kind,
     domainSuffix: 'apps.corp.example',
     replicas,
+    ...(kind === '5.17' && { consoleReplicas: 1 }),
     imageRepository,
     preload: 'images',
     setUpConsole: true,

@@ -30,3 +30,8 @@ test('a new plan preloads BuildKit unless the bundle lacks the image', () => {
   bundle.images[0]?.tags.push('r.example/rainbond/buildkit:v0.12.0');
   expect(newRainbond('6.x', bundle)).toMatchObject({ preload: 'dockerfile' });
 });
+
+test('a new 5.17 plan has one console replica', () => {
+  expect(newRainbond('5.17', null)).toMatchObject({ consoleReplicas: 1 });
+  expect(newRainbond('6.x', null)).toMatchObject({ consoleReplicas: 2 });
+});

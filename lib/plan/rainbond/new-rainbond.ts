@@ -25,8 +25,9 @@ export function newRainbond(kind: Plan['rainbond']['kind'], bundle: BundleIndex 
   const hasBuildKit = tags.some((tag) => tag.endsWith(`/${buildImages.buildKit}`));
   const offline = bundle && { internetAccess: { kind: 'none' }, preload: hasBuildKit ? 'dockerfile' : 'images' };
   const fresh = rainbondSchema.parse({ kind, ...newRainbondFields, ...offline });
-  if (kind === 'none') return fresh;
-  const releases = lineOf(kind).releases;
+  if (fresh.kind === 'none') return fresh;
+  const { releases, singleConsole } = lineOf(fresh.kind);
+  if (singleConsole) fresh.consoleReplicas = 1;
   const bundled = releases.find(({ release }) =>
     tags.some((tag) => tag.endsWith(`/rainbond-operator:v${release}-release`)),
   );

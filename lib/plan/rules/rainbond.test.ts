@@ -193,7 +193,12 @@ describe('plan.rainbond.console', () => {
           },
           '5.17',
         ),
-        findings: [found('database', 'single-console')],
+        findings: [found('sessions', 'single-console'), found('database', 'single-console')],
+      },
+      {
+        title: 'two 5.17 replicas with shared storage and an external database',
+        ...replicas(2, undefined, '5.17'),
+        findings: [found('sessions', 'single-console')],
       },
     ],
   });
@@ -309,14 +314,14 @@ describe('plan.rainbond.single', () => {
       {
         title: '5.17 with enableHA',
         ...changed('5.17', () => {}),
-        findings: once(6, 'operator', 'eventlog waits', 'monitor waits', 'resourceProxy'),
+        findings: once(6, 'console', 'operator', 'eventlog waits', 'monitor waits', 'resourceProxy'),
       },
       {
         title: '5.17 without enableHA',
         ...changed('5.17', ({ rainbond }) => {
           Object.assign(rainbond, { enableHA: false });
         }),
-        findings: once(6, 'operator', 'eventlog waits', 'monitor waits', 'resourceProxy', 'mq'),
+        findings: once(6, 'console', 'operator', 'eventlog waits', 'monitor waits', 'resourceProxy', 'mq'),
       },
     ],
   });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { lineOf, traitsOf } from '@/lib/modules/of-plan';
+import { lineOf, rainbondOf, traitsOf } from '@/lib/modules/of-plan';
 import { setSharedVolumes } from '@/lib/modules/rainbond/6.x/rules';
 import { volumePlacementOf } from '@/lib/plan/availability/requirements/volumes';
 import { podReplacementSeconds } from '@/lib/plan/availability/times';
@@ -75,6 +75,7 @@ function obstaclesOf(plan: Plan): { problem: string; fix: FindingFix }[] {
   const { rainbond, database } = plan;
   const storage = storageClassOf(plan);
   const obstacles: { problem: string; fix: FindingFix }[] = [];
+  if (rainbondOf(plan).singleConsole) obstacles.push({ problem: 'sessions', fix: setSingleConsoleReplica.offer({}) });
   if (database.kind === 'built-in') obstacles.push({ problem: 'database', fix: setSingleConsoleReplica.offer({}) });
   if (usesSingleNodeVolumes(plan)) obstacles.push({ problem: 'attached', fix: setSingleConsoleReplica.offer({}) });
   else if (!storage?.shared)

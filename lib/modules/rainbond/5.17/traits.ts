@@ -74,6 +74,7 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '5.17' }>> = {
   gatewayHealth: 'http://localhost:10254/healthz',
   etcd: true,
   docker: true,
+  singleConsole: true,
   replicas: ({ enableHA }) => (enableHA ? 2 : 1),
   withReplicas: (chosen) => (chosen.enableHA ? null : { ...chosen, enableHA: true }),
   volumes: 'nfs',

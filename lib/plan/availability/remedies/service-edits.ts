@@ -96,7 +96,7 @@ export const sharedVolumes = choose('shared-volumes', (plan) =>
 /** Adds a replica. Replicas are spread across hosts, so this tolerates one more failure. */
 export const consoleReplicas: Edit = (plan) => {
   const { rainbond } = plan;
-  if (rainbond.kind === 'none' || rainbond.consoleReplicas >= 9) return null;
+  if (rainbond.kind === 'none' || rainbond.consoleReplicas >= 9 || rainbondOf(plan).singleConsole) return null;
   const count = Math.min(9, Math.max(2, rainbond.consoleReplicas + 1));
   return {
     plan: { ...plan, rainbond: { ...rainbond, consoleReplicas: count } },
