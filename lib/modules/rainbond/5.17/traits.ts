@@ -68,7 +68,8 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '5.17' }>> = {
     ...entryPorts,
     // Health check and metrics port.
     { port: 10254, from: 'admins', pods: true },
-    ...[18080, 18081].map((port) => ({ port, from: 'hosts' as const })),
+    // The operator publishes rbd-api's health check on 8889.
+    ...[8889, 18080, 18081].map((port) => ({ port, from: 'hosts' as const })),
   ],
   applicationPorts: { from: 10_000, to: 65_535 },
   gatewayHealth: 'http://localhost:10254/healthz',

@@ -96,6 +96,8 @@ test('node.runtime: finds the containerd socket, allows Docker only for 5.17 and
   const older = clusterContext((plan) => {
     plan.rainbond = { ...plan.rainbond, kind: '5.17', version: '5.17.3', enableHA: true } as typeof plan.rainbond;
   });
+  expect(clusterCheckOutcome('node.runtime', runtime('docker://24'), older)).toMatchObject({ risk: true });
+  Object.assign(older.plan.rainbond, { values: 'operator: {env: [{name: CONTAINER_RUNTIME, value: docker}]}' });
   expect(clusterCheckOutcome('node.runtime', runtime('docker://24'), older)).toMatchObject({ state: 'passed' });
   expect(clusterCheckOutcome('node.runtime', runtime(''))).toMatchObject({ state: 'not-run' });
 });

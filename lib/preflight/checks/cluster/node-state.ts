@@ -1,6 +1,8 @@
 import type { V1Node } from '@kubernetes/client-node';
 import { distributionOf, rainbondOf } from '@/lib/modules/of-plan';
 import { blockingTaints, taintText } from '@/lib/plan/kubernetes/cluster-node';
+import { rawValuesOf } from '@/lib/plan/overrides/chart-values';
+import { overrideAt } from '@/lib/plan/overrides/override-keys';
 import { internalAddressOf, type PlanHost, type Role } from '@/lib/plan/schema';
 import { type CheckContext, finding, notRun, type Outcome, passed } from '../../check';
 import { nodeCheck, withRainbond } from './api-check';
@@ -107,9 +109,10 @@ const runtime = nodeCheck({
       const folder = found.startsWith('containerd://') ? distributionOf(plan).containerd(kubeletVersion).run : '';
       const values = { found, folder };
       if (folder !== '') return passed(values);
-      if (rainbondOf(plan).docker && found.startsWith('docker://'))
-        return passed({ ...values, folder: '/var/run/docker.sock' });
-      return finding('block', values);
+      if (!rainbondOf(plan).docker || !found.startsWith('docker://')) return finding('block', values);
+      // The generated values select containerd, whose images and containers aren't Docker's.
+      const selected = overrideAt(rawValuesOf(plan) ?? {}, ['operator', 'env', 'CONTAINER_RUNTIME', 'value']);
+      return selected === 'docker' ? passed({ ...values, folder: '/var/run/docker.sock' }) : finding('risk', values);
     }),
 });
 
