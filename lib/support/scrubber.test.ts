@@ -39,6 +39,7 @@ test.each([
   ['{"password":"S3cr3t-value and more","user":"admin"}', '"user":"admin"'],
   ['msg="{\\"password\\":\\"S3cr3t-value\\"}"', 'msg='],
   ["{'token': 'S3cr3t-value', 'region': 'a'}", "'region': 'a'"],
+  ['msg="login insecure repository goodrain.me with username admin and password S3cr3t-value"', 'username admin'],
   ['    auth_pass S3cr3t-value', 'auth_pass'],
   ['Authorization: Bearer S3cr3t-value.0123456789', 'Bearer'],
   ['kubeadm join --token S3cr3t-value --v=2', '--v=2'],

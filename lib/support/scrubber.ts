@@ -28,6 +28,8 @@ const shapes: RegExp[] = [
   /(\b(?:Bearer|Basic|GRJWT) )[\w.+/=-]{16,}/g,
   /()\beyJ[\w-]{8,2000}\.eyJ[\w-]{8,}\.[\w-]+/g,
   /(\bauth_pass[ \t]+)\S+/g,
+  // The Rainbond 5.17 operator logs its registry login.
+  /(\bwith username \S{0,128} and password )(?:[^"\\\n]|\\.)+/g,
   // A MySQL client's -pPASSWORD, as in rbd-db's probe: in a command line, or in a list of arguments over several lines.
   /(\b(?:mysql|mariadb)[\s\S]{0,400}?\s-p\\?["'])[^"'\\\n]+/g,
   /(\b(?:mysql|mariadb)[\s\S]{0,400}?[\s"']-p)(?!\[redacted)(?:[^\s"'\\]|\\[^\s"])+?(?=\]?(?:[\s"']|\\"|$)|\],)/g,
