@@ -5,6 +5,7 @@
 
 export const prerequisites = {
   'real-rainbond': { variable: 'LAB_RAINBOND_SOURCE', file: 'charts/rainbond-6.9.3.tgz' },
+  'real-rainbond-5': { variable: 'LAB_RAINBOND_5', file: 'bundle/charts/rainbond-cluster-5.17.3.tgz' },
   'next-kubernetes': { variable: 'SLIPWAY_E2E_UPGRADE_LAB', fallback: '../shared/lab/upgrade', file: 'make-bundle' },
   ceph: { variable: 'LAB_CEPH', file: 'rook' },
   longhorn: { variable: 'LAB_LONGHORN', file: 'longhorn' },
@@ -369,6 +370,14 @@ export const scenarios: Scenario[] = [
     minutes: 12,
     golden: ['rainbond-5.17', 'uninstall-rainbond'],
     paths: ['lib/{cluster,kubernetes}/**', 'lib/modules/distribution/existing/**', 'lib/runbook/existing*'],
+  },
+  {
+    name: 'rainbond-5.17',
+    about: 'the real chart, operator, API and message queue of 5.17 on an existing Kubernetes 1.25, sharing its etcd',
+    command: spec('rainbond-5.17'),
+    needs: ['real-rainbond-5'],
+    minutes: 12,
+    paths: ['lib/modules/rainbond/5.17/**', 'lib/runbook/rainbond/etcd*'],
   },
   {
     name: 'existing-operations',
