@@ -21,3 +21,18 @@ test.runIf(process.versions.v8.startsWith('13.'))(
     expect(collections('reduceBufferGc();')).toBeLessThan(collections('') / 2);
   },
 );
+
+test.runIf(process.versions.v8.startsWith('13.'))('frees short-lived buffers before they occupy 64 MiB', () => {
+  const program = `import { reduceBufferGc } from './lib/reduce-buffer-gc.ts';
+reduceBufferGc();
+const before = process.memoryUsage().arrayBuffers;
+let peak = 0;
+for (let count = 0; count < 1024; count++) {
+  Buffer.allocUnsafeSlow(2 ** 20);
+  peak = Math.max(peak, process.memoryUsage().arrayBuffers - before);
+}
+process.stdout.write(String(peak / 2 ** 20));`;
+  // With background threads, the result would depend on the machine's load.
+  const options = ['--single-threaded-gc', '--input-type=module', '-e', program];
+  expect(Number.parseFloat(execFileSync(process.execPath, options, { encoding: 'utf8' }))).toBeLessThan(64);
+});
