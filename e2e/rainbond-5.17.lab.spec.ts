@@ -14,7 +14,7 @@ import { expect } from './testing/expect';
 import { importExistingLabCluster, install, planAddress, review } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
 import { planApi } from './testing/plan-api';
-import { blockingChecks } from './testing/preflight';
+import { acceptAllRisks, blockingChecks, runPreflight } from './testing/preflight';
 import {
   expectNoDiagnoses,
   mysql,
@@ -84,7 +84,7 @@ async function storePassword(password: string): Promise<string> {
   return (await created.json()).id;
 }
 
-setupTest('imports the cluster, and preflight blocks a MySQL password with a space', async () => {
+setupTest('imports the cluster, and preflight reports a MySQL password with a space', async () => {
   const host = await startMysql();
   await importExistingLabCluster(page, facts, 1);
   plan = planAddress(page);
@@ -98,7 +98,8 @@ setupTest('imports the cluster, and preflight blocks a MySQL password with a spa
     draft.database = databaseSchema.parse({ kind: 'external', host, user: mysql.user, credential });
     draft.artifacts = { kind: 'bundle', folder: path.resolve(source, 'bundle') };
   });
-  expect(await blockingChecks(page)).toContain('mysql.password');
+  const result = (await runPreflight(page)).find(({ check }) => check === 'mysql.password');
+  expect(result).toMatchObject({ risk: true, values: { problem: 'whitespace' } });
 });
 
 test('passes preflight with another password', async () => {
@@ -113,11 +114,8 @@ test('installs Rainbond without a risk about the Kubernetes version', async () =
   const api = planApi(page, plan);
   const { findings } = answers.review.parse(await api.send('GET', 'review'));
   expect(findings.map(({ id }) => id)).not.toContain('plan.versions.matrix');
-  const blocking = findings.filter(({ severity }) => severity === 'block');
-  expect(blocking.filter(({ risk }) => !risk)).toEqual([]);
-  console.log(`Accepted risks: ${blocking.map(({ id }) => id).join(', ')}`);
-  if (blocking.length > 0)
-    await api.send('POST', 'findings/accept', { findings: blocking, reason: 'One small lab host' });
+  expect(findings.map(({ id }) => id)).not.toContain('mysql.password');
+  await acceptAllRisks(page, 'One small lab host');
   await page.goto(plan);
   await review(page);
   await install(page);
