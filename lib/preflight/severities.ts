@@ -17,10 +17,10 @@ const table: readonly [readonly Grade[], string][] = [
     registry.reach registry.scheme registry.login registry.push registry.pull
     nfs.ports nfs.versions nfs.mount etcd.health
     bundle.sha256 packages.available egress images.available chart.repository proxy.valid proxy.bypass
-    api.reach api.permissions cluster.storageclass node.address node.hostname node.runtime node.ports`,
+    api.reach api.permissions cluster.storageclass node.address node.hostname node.ports`,
   ],
   [['block', 'risk'], 'mysql.databases disk.data net.pods'],
-  [['block', 'risk', 'warn'], 'os.supported disk.used disk.avail time.skew nfs.squash'],
+  [['block', 'risk', 'warn'], 'os.supported disk.used disk.avail time.skew nfs.squash node.runtime'],
   [
     ['block', 'warn'],
     `os.kernel apparmor.tools tools.present tools.nfs tools.iscsi hostname.unique port.local.free lb.gateway lb.api

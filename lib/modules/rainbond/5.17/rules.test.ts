@@ -1,7 +1,7 @@
-import { describe } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { testFix } from '@/lib/plan/fixes/testing';
 import { testRule } from '@/lib/plan/rules/testing';
-import { withRainbond } from '@/lib/plan/samples';
+import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { type Plan, rainbondSchema, storageSchema } from '@/lib/plan/schema';
 import { planRainbondHa, planRainbondLogin, setEnableHa } from './rules';
 
@@ -85,6 +85,14 @@ describe('plan.rainbond.login', () => {
         Object.assign(registry, { user: '', credential: '' });
         Object.assign(rainbond, { values });
       });
+
+  test('only warns if Rainbond was installed without a login', () => {
+    const plan = samplePlan(anonymous('5.17'));
+    const check = (installed: Plan) => planRainbondLogin.check({ plan, installed, facts: {}, bundle: null });
+    expect(check(plan)).toMatchObject([{ severity: 'warn' }]);
+    expect(check(samplePlan())).toMatchObject([{ severity: 'block' }]);
+    expect(check(samplePlan((each) => withRainbond(each, '5.17')))).toMatchObject([{ severity: 'block' }]);
+  });
 
   testRule(planRainbondLogin, {
     accepted: [

@@ -41,11 +41,14 @@ export const planRainbondHa = rule('plan.rainbond.ha', 'rainbond', ({ plan }) =>
 });
 
 /** The operator starts most components only after it has logged in to the registry, and it refuses an empty login. */
-export const planRainbondLogin = rule('plan.rainbond.login', 'registry', ({ plan }) => {
+export const planRainbondLogin = rule('plan.rainbond.login', 'registry', ({ plan, installed }) => {
   const { rainbond, registry } = plan;
   if (rainbond.kind !== '5.17' || registry.kind !== 'external' || registry.credential !== '') return [];
   if (overrideAt(rawValuesOf(plan) ?? {}, ['Cluster', 'imageHub', 'password'])) return [];
-  return [{ severity: 'block', path: 'registry.credential' }];
+  // An installed cluster may have been given a login manually, and must stay operable.
+  const before = installed?.rainbond.kind === '5.17' ? installed.registry : null;
+  const inUse = before?.kind === 'external' && before.credential === '';
+  return [{ severity: inUse ? 'warn' : 'block', path: 'registry.credential' }];
 });
 
 export default [planRainbondHa, planRainbondLogin];

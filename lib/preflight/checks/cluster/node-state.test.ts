@@ -97,6 +97,8 @@ test('node.runtime: finds the containerd socket, allows Docker only for 5.17 and
     plan.rainbond = { ...plan.rainbond, kind: '5.17', version: '5.17.3', enableHA: true } as typeof plan.rainbond;
   });
   expect(clusterCheckOutcome('node.runtime', runtime('docker://24'), older)).toMatchObject({ risk: true });
+  const installed = { ...older, installedOn: ['10.0.0.11'] };
+  expect(clusterCheckOutcome('node.runtime', runtime('docker://24'), installed)).toMatchObject({ severity: 'warn' });
   Object.assign(older.plan.rainbond, { values: 'operator: {env: [{name: CONTAINER_RUNTIME, value: docker}]}' });
   expect(clusterCheckOutcome('node.runtime', runtime('docker://24'), older)).toMatchObject({ state: 'passed' });
   expect(clusterCheckOutcome('node.runtime', runtime(''))).toMatchObject({ state: 'not-run' });

@@ -5,6 +5,7 @@ import { rawValuesOf } from '@/lib/plan/overrides/chart-values';
 import { overrideAt } from '@/lib/plan/overrides/override-keys';
 import { internalAddressOf, type PlanHost, type Role } from '@/lib/plan/schema';
 import { type CheckContext, finding, notRun, type Outcome, passed } from '../../check';
+import { warnIfInstalled } from '../../probes/services/warn-if-installed';
 import { nodeCheck, withRainbond } from './api-check';
 
 /** Node conditions that make a node unfit for workloads. */
@@ -102,7 +103,7 @@ const runtime = nodeCheck({
   reads: ['nodes'],
   byHand: "kubectl get node NODE -o jsonpath='{.status.nodeInfo.containerRuntimeVersion}'",
   appliesTo: carriesRainbond,
-  judge: ({ nodes }, { plan }, host) =>
+  judge: ({ nodes }, { plan, installedOn = [] }, host) =>
     onNode(nodes, host, (node) => {
       const { containerRuntimeVersion: found = '', kubeletVersion = '' } = node.status?.nodeInfo ?? {};
       if (found === '') return notRun('unreadable', { found: 'status.nodeInfo' });
@@ -112,7 +113,8 @@ const runtime = nodeCheck({
       if (!rainbondOf(plan).docker || !found.startsWith('docker://')) return finding('block', values);
       // The generated values select containerd, whose images and containers aren't Docker's.
       const selected = overrideAt(rawValuesOf(plan) ?? {}, ['operator', 'env', 'CONTAINER_RUNTIME', 'value']);
-      return selected === 'docker' ? passed({ ...values, folder: '/var/run/docker.sock' }) : finding('risk', values);
+      if (selected === 'docker') return passed({ ...values, folder: '/var/run/docker.sock' });
+      return warnIfInstalled(finding('risk', values), { installedOn });
     }),
 });
 
