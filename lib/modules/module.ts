@@ -226,6 +226,8 @@ export type RainbondTraits<C = Rainbond> = {
   failover?: Record<'replicated' | 'onVolume' | 'single', readonly string[]>;
   /** The gateway's host ports and their allowed sources. */
   gatewayPorts: readonly PortAccess[];
+  /** Host ports of the agent that runs on every node. */
+  agentPorts?: readonly { port: number; protocol: 'tcp' | 'udp' }[];
   /** Gateway port range for applications. If absent, applications use node ports. */
   applicationPorts?: { from: number; to: number };
   /** The namespace to isolate with a NetworkPolicy. Absent if application pods need access to Rainbond's components. */

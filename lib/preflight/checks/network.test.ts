@@ -5,11 +5,11 @@ import { networkChecks, parseListeners } from './network';
 
 const context = { plan: samplePlan(), facts: {}, bundle: null };
 const printed = (stdout: string): Reading => ({ stdout, stderr: '', exitCode: 0, tookMs: 1 });
-function judged(id: string, stdout: string, plan = context.plan) {
+function judged(id: string, stdout: string, plan = context.plan, installedOn: string[] = []) {
   const check = networkChecks.find((one): one is HostCheck => one.id === id && one.kind === 'host');
   const [host] = plan.hosts;
   if (!check || !host) throw new Error(`${id} is no check of a host`);
-  return check.judge(printed(stdout), { ...context, plan }, host);
+  return check.judge(printed(stdout), { ...context, plan, installedOn }, host);
 }
 const nics = (...addresses: string[]) =>
   [
@@ -67,6 +67,19 @@ test.each([80, 8099, 9009, 12379])('port.local.free: port %i is needed only for 
     severity: 'block',
     values: { taken: 1, use: 'gateway' },
   });
+});
+
+test.each([
+  [6100, 'tcp'],
+  [6101, 'tcp'],
+  [9125, 'tcp'],
+  [9125, 'udp'],
+])('port.local.free: a new Rainbond 5.17 node needs port %i/%s', (port, protocol) => {
+  const taken = listening(`0.0.0.0:${port}`, undefined, protocol);
+  const plan = samplePlan((each) => withRainbond(each, '5.17'));
+  expect(judged('port.local.free', taken, plan)).toMatchObject({ severity: 'block', values: { use: 'agent' } });
+  expect(judged('port.local.free', taken, plan, ['10.0.0.11'])).toMatchObject({ state: 'passed' });
+  expect(judged('port.local.free', taken, samplePlan(withRainbond))).toMatchObject({ state: 'passed' });
 });
 
 test('port.local.free: attributes a socket without a process to the kernel', () => {

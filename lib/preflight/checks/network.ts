@@ -1,6 +1,6 @@
 import { onExistingCluster, rainbondOf } from '@/lib/modules/of-plan';
 import { networkOf, overlaps } from '@/lib/plan/network/cidr';
-import { type HostPort, nodePorts, portsOf } from '@/lib/plan/network/host-ports';
+import { type HostPort, isNode, nodePorts, portsOf } from '@/lib/plan/network/host-ports';
 import { parseIpv4 } from '@/lib/plan/network/ipv4';
 import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
 import {
@@ -170,13 +170,20 @@ const ours = 'slipway-probe';
  * Ports that must be free. Excludes those that an existing cluster already uses, and includes a gateway's private
  * ports.
  */
-function needed({ plan }: CheckContext, host: PlanHost): HostPort[] {
+function needed(context: CheckContext, host: PlanHost): HostPort[] {
+  const { plan } = context;
   const ports = portsOf(plan, host).filter(
     ({ use }) => !onExistingCluster(plan) || use === 'gateway' || use === 'nfs' || use === 'mysql',
   );
   const { gatewayPorts = [] } = host.roles.includes('gateway') ? rainbondOf(plan) : {};
   const more = gatewayPorts.filter(({ port }) => !ports.some((each) => each.port === port));
-  return [...ports, ...more.map(({ port }): HostPort => ({ port, protocol: 'tcp', use: 'gateway' }))];
+  // A conflict with one node's agent must not block later installs of a running cluster.
+  const { agentPorts = [] } = isNode(host) && !hasInstallStarted(context, host) ? rainbondOf(plan) : {};
+  return [
+    ...ports,
+    ...more.map(({ port }): HostPort => ({ port, protocol: 'tcp', use: 'gateway' })),
+    ...agentPorts.map((each) => ({ ...each, use: 'agent' })),
+  ];
 }
 
 /** Slipway's services that may start before the host joins. */

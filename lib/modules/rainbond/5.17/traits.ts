@@ -71,6 +71,11 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '5.17' }>> = {
     // The operator publishes rbd-api's health check on 8889.
     ...[8889, 18080, 18081].map((port) => ({ port, from: 'hosts' as const })),
   ],
+  // rbd-node's API, gRPC and StatsD listeners (rainbond `cmd/node/option/conf.go`).
+  agentPorts: [
+    ...[6100, 6101, 9125].map((port) => ({ port, protocol: 'tcp' as const })),
+    { port: 9125, protocol: 'udp' },
+  ],
   applicationPorts: { from: 10_000, to: 65_535 },
   gatewayHealth: 'http://localhost:10254/healthz',
   etcd: true,
