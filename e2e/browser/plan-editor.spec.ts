@@ -55,7 +55,7 @@ test('accepts a warning with a reason, which the review shows', async () => {
   const plan = buildPlan(['all', 'all', 'all'], {
     ...outside,
     etcd: { kind: 'kubernetes' },
-    rainbond: { kind: '5.17', enableHA: false },
+    rainbond: { kind: '5.17', enableHA: false, consoleReplicas: 1 },
   });
   await importPlan(page, running.url, planToYaml(plan));
   await openStep(page, 'Rainbond');
