@@ -15,7 +15,7 @@ export function withResults(page: string, known: string[], passes: Record<string
   const entry = (name: string) => ` \`${name}\`${passes[name]?.with?.includes('real-rainbond') ? ' (real)' : ''}`;
   const cell = (names: string[]) => `|${names.map(entry).join(',')} `;
   const sorted = page.replace(/(\|( `[^`|]+`( \(real\))?,?)* ){2}\|$/gm, (cells) => {
-    const names: string[] = cells.match(/[\w-]+(?=`)/g) ?? [];
+    const names: string[] = cells.match(/[\w.-]+(?=`)/g) ?? [];
     const unknown = names.filter((name) => !known.includes(name));
     if (unknown.length > 0) throw new Error(`The support matrix names unknown scenarios: ${unknown.join(', ')}`);
     for (const name of names) named.add(name);
