@@ -80,6 +80,7 @@ function planOf(lab: Lab, credential: string, bundled: string | null) {
   const api = draft.entry.api;
   return planSchema.parse({
     ...draft,
+    domains: [],
     hosts: lab.hosts.map((host) => ({
       name: host.name,
       address: host.address,
