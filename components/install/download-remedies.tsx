@@ -83,7 +83,15 @@ function RemedyForm({ remedy, planId, plan, saving, onSave }: Props & { remedy: 
         {...{ value, placeholder }}
         label={t(`${remedy}.label`)}
         error={invalid}
-        hint={invalid ? <span role="alert">{t(`${remedy}.invalid`)}</span> : t(`${remedy}.hint`)}
+        hint={
+          invalid ? (
+            <span role="alert" style={{ color: 'var(--bad)' }}>
+              {t(`${remedy}.invalid`)}
+            </span>
+          ) : (
+            t(`${remedy}.hint`)
+          )
+        }
         onChange={setValue}
       />
       <div className="buttons">
