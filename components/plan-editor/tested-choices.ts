@@ -31,7 +31,7 @@ export const scenariosByChoice: Record<string, Record<string, string[]>> = {
     'nfs-server': ['nfs'],
     'storage-class': realRainbond,
     'external-nfs': ['rainbond-on-nfs'],
-    'built-in': ['disaster-recovery (real)'],
+    'built-in': ['disaster-recovery (real)', 'console-from-docker (real)'],
   },
   'storage(ceph).mounter': { fuse: ['ceph'] },
   'storage(nfs-server).mode': { single: ['nfs'], 'primary-secondary': ['nfs'] },
