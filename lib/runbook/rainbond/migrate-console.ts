@@ -63,6 +63,7 @@ metadata:
   labels: {belongTo: rainbond-operator, creator: Rainbond, name: ${component}, port: ${JSON.stringify(String(port))}, ${made}: "true"}
 spec:
   replicas: 1
+  priorityComponent: false
   image: "@{output:${imageOutput}}"
   imagePullPolicy: IfNotPresent
   env:
