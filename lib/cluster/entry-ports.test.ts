@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
-import { consoleAddress, entryPorts } from './entry-ports';
+import { consoleAddress, entryPorts, probedAddress } from './entry-ports';
 
 const plan = samplePlan((each) => withRainbond(each));
 
@@ -31,4 +31,14 @@ it('the Rainbond console URL falls back to the first gateway and brackets IPv6 a
     });
   expect(consoleAddress(on('10.0.0.11'))).toBe('http://10.0.0.11:7070');
   expect(consoleAddress(on('fd00::11'))).toBe('http://[fd00::11]:7070');
+});
+
+it('probes the first gateway of a Rainbond without an entry, and nothing without Rainbond', () => {
+  const plan = samplePlan((each) => {
+    withRainbond(each);
+    each.entry.application = { kind: 'none' };
+    for (const host of each.hosts) host.internalAddress = host.address.replace('10.0.', '10.9.');
+  });
+  expect(probedAddress(plan)).toBe('10.9.0.11');
+  expect(probedAddress({ ...plan, rainbond: { kind: 'none' } })).toBe('');
 });

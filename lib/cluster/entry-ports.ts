@@ -1,10 +1,16 @@
 import { isVirtual } from '@/lib/modules/entry/of-plan';
 import { consoleTlsOf } from '@/lib/plan/rainbond/console-tls';
-import { hostsWithRole, type Plan } from '@/lib/plan/schema';
+import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 
 /** The address that application clients connect to; '' if the plan has none. */
 export function applicationAddress({ entry: { application } }: Plan): string {
   return application.kind === 'none' ? '' : application.address;
+}
+
+/** The address that health checks probe. Without an entry, Rainbond uses its first gateway. */
+export function probedAddress(plan: Plan): string {
+  const [gateway] = plan.rainbond.kind === 'none' ? [] : hostsWithRole(plan, 'gateway');
+  return applicationAddress(plan) || (gateway ? internalAddressOf(gateway) : '');
 }
 
 /**

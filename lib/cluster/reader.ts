@@ -28,7 +28,7 @@ import { fetchFirewallStates, findUnprotectedNamespaces } from './ask-protection
 import { DatabaseProber, probeRegistryHealth } from './ask-services';
 import { findVipHolders } from './ask-vip';
 import { type ControlPlaneRoute, routeOf } from './control-plane-route';
-import { applicationAddress, entryPorts, virtualAddress } from './entry-ports';
+import { entryPorts, probedAddress, virtualAddress } from './entry-ports';
 import { evaluateCapabilities } from './now/capabilities-now';
 import { storageStatusEvaluator } from './now/storage';
 import { failedReading, internalCheckError, successfulReading } from './reading';
@@ -239,7 +239,7 @@ export class ClusterReader {
 
   /** Polls only the services in the plan; other readings stay `unread`. */
   #asking(api: ApiClient): Promise<void>[] {
-    const { entry, registry, database, rainbond } = this.#plan;
+    const { registry, database, rainbond } = this.#plan;
     const route = this.#route;
     const everyMs = this.#everyMs;
     const bySsh = hostsBySsh(this.#plan).map(({ name }) => name);
@@ -268,8 +268,8 @@ export class ClusterReader {
             );
       }),
     ];
-    const address = applicationAddress(this.#plan);
-    if (entry.application.kind !== 'none' && address !== '' && ports.length > 0)
+    const address = probedAddress(this.#plan);
+    if (address !== '' && ports.length > 0)
       asking.push(this.#repeatedly('entry', everyMs.entry, (signal) => probeEntryPorts(route, address, ports, signal)));
     const { hasCheckRoute = false, hasProtectionWatch = false } = this.#options;
     if (restrictsAdminAccess(this.#plan)) {

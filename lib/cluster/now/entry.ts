@@ -1,11 +1,11 @@
-import { applicationAddress, entryPorts, virtualAddress } from '../entry-ports';
+import { entryPorts, probedAddress, virtualAddress } from '../entry-ports';
 import { current } from '../reading';
 import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './say';
 
 /** Evaluates the entry's ports from a client's perspective, and which host has the virtual IP. */
 const atAddress: StatusEvaluator = ({ plan, readings: { entry, vip } }) => {
   const id = 'application-entry';
-  if (applicationAddress(plan) === '') return unmonitoredStatus(id, 'entryNone');
+  if (probedAddress(plan) === '') return unmonitoredStatus(id, 'entryNone');
   const virtual = virtualAddress(plan) !== null;
   const holders = virtual ? current(vip) : null;
   if (virtual && holders && holders.holders.length > 1)
