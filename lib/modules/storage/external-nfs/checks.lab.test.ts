@@ -119,7 +119,9 @@ describe.runIf(labTestsEnabled)('external NFS checks on lab hosts', () => {
     expect(small.of('nfs.space')).toMatchObject({ severity: 'warn', values: { limit: 40 } });
     const readOnly = await look('4.1', () => mounting('-t tmpfs -o ro none'));
     expect(readOnly.of('nfs.mount')).toMatchObject({ severity: 'block', values: { problem: 'readOnly' } });
-    const none = await look('4.1', () => mounting('-t nonsense none'));
+    const missing = await look('4.1', () => mounting('--bind /srv/missing'));
+    expect(missing.of('nfs.mount')).toMatchObject({ severity: 'block', values: { problem: 'notExported' } });
+    const none = await look('4.1', () => mounting('-t tmpfs -o nonsense none'));
     expect(none.of('nfs.mount')).toMatchObject({ severity: 'block', values: { problem: 'mount' } });
     expect(none.of('nfs.mount').values.found).toMatch(/^mount: /);
   }, 60_000);
