@@ -42,8 +42,8 @@ export const notRunReasons = [
   /** A user stopped the preflight. */
   'stopped',
   /**
-   * The host doesn't support the check. `values.what` gives the reason, such as `nfs-client` for a kernel without an
-   * NFS client.
+   * The host doesn't support the check. `values.what` gives the reason, such as `one-host` for a check that needs
+   * two hosts.
    */
   'unsupported',
   /** The output, quoted in `values.found`, can't be parsed. */

@@ -51,7 +51,7 @@ describe.runIf(labTestsEnabled)('external NFS checks on lab hosts', () => {
     const client = (await labSh("grep -cE '[[:space:]]nfs4?$' /proc/filesystems || true", first)).trim() !== '0';
     const run = await look();
     if (client) return expect(run.of('nfs.mount')).toMatchObject({ state: 'passed' });
-    expect(run.of('nfs.mount')).toEqual({ state: 'not-run', reason: 'unsupported', values: { what: 'nfs-client' } });
+    expect(run.of('nfs.mount')).toMatchObject({ state: 'finding', values: { problem: 'noClient' } });
     for (const check of ['nfs.squash', 'nfs.lock', 'nfs.fsync', 'nfs.space'])
       expect(run.of(check)).toMatchObject({ state: 'not-run', reason: 'depends', values: { check: 'nfs.mount' } });
     for (const host of [first, second]) expect(await left(host)).toBe('');

@@ -15,7 +15,7 @@ testTexts(probes, {
   'nfs.versions': [evaluateNfsVersions(['3'], '3'), evaluateNfsVersions(['3'], '4'), evaluateNfsVersions([], '4')],
   'nfs.mount': [
     ...['none', 'squash'].map((problem) => passed({ export: 's:/p', version: '4.1', problem, found: 'none' })),
-    ...['mount', 'write', 'readOnly', 'notExported'].map((problem) =>
+    ...['mount', 'write', 'readOnly', 'notExported', 'noClient'].map((problem) =>
       finding('block', { export: 's:/p', version: '4.1', problem, found: 'X' }),
     ),
   ],

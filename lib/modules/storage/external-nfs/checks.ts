@@ -175,7 +175,7 @@ async function mountTogether(session: ProbeSession, hosts: PlanHost[], storage: 
       if (!use && failures.has(host.name)) throw failures.get(host.name);
       if (!use) return null;
       const mounted = evaluateMount(use, storage);
-      say('nfs.mount', mounted);
+      say('nfs.mount', warnIfInstalled(mounted, session.context));
       if (mounted.state !== 'passed') return 'nfs.mount';
       say('nfs.squash', warnIfInstalled(evaluateSquash(use), session.context));
       if (use.readOnly) return 'nfs.squash';

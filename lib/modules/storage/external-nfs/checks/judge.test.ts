@@ -74,6 +74,10 @@ test.each([
   expect(evaluate(output).mount).toMatchObject({ severity: 'block', values: { problem, found } });
 });
 
+test('nfs.mount: reports a kernel without an NFS client as a risk', () => {
+  expect(evaluate('no-client').mount).toMatchObject({ severity: 'block', risk: true, values: { problem: 'noClient' } });
+});
+
 test('nfs.fsync: passes at 20 ms per write and warns at 20.1 ms', () => {
   expect(evaluateSyncLatency(20).state).toBe('passed');
   expect(evaluateSyncLatency(20.1)).toMatchObject({ severity: 'warn', values: { ms: 20.1, limit: 20 } });

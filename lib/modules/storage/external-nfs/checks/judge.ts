@@ -29,8 +29,9 @@ const deniesRoot = (writeError: string | null) =>
 const notExported = /access denied|permission denied|not permitted|No such file or directory/i;
 
 export function evaluateMount({ mount, readOnly }: ExportTestResult, { server, path, version }: NfsExport): Outcome {
-  if (mount === 'no-client') return notRun('unsupported', { what: 'nfs-client' });
   const values = { export: `${server}:${path}`, version };
+  // Acceptable on a host whose pods use no volumes, such as a dedicated gateway.
+  if (mount === 'no-client') return finding('risk', { ...values, problem: 'noClient', found: 'none' });
   const block = (problem: string, found: string) => finding('block', { ...values, problem, found });
   if (mount !== 'mounted') return block(notExported.test(mount.failed) ? 'notExported' : 'mount', mount.failed);
   if (readOnly === null) return notRun('unreadable', { found: 'mount 0' });
