@@ -78,7 +78,7 @@ function sectionsOf({ plan, remote, keep }: PlatformBackupOptions): Section[] {
       title: { text: 'lacks.title' },
       lines: [
         ...externalParts(plan),
-        ...(['block', 'excluded', 'disposable'] as const).flatMap((why) =>
+        ...(['block', 'excluded', 'export', 'disposable'] as const).flatMap((why) =>
           named(
             `lacks.${why}`,
             leftOut.filter((each) => each.why === why),

@@ -10,6 +10,7 @@ import { claimSpecFor, planStorageClassName } from '../volumes/claim-spec';
 import { requiredSafetyCopy, type SafetyCopy } from '../volumes/load-state';
 import { nodeOf } from '../volumes/look';
 import type { SavedCopy } from '../volumes/saved-copy';
+import { containsOtherVolumes, reusesFolders } from '../volumes/shared-folders';
 import { type Claim, nameOf } from '../volumes/steps';
 import type { Destination } from './compile';
 import { type ClusterStorage, findClaim, isPending, podsUsing } from './look';
@@ -57,6 +58,7 @@ export function existingClaim(
   if (requiredSafetyCopy(claim, cluster.kept)) return refuse('unfinished');
   const { spec = {}, status } = object;
   const bound = cluster.volumes.find(({ metadata }) => metadata?.name === spec.volumeName);
+  if (bound && containsOtherVolumes(bound, cluster.volumes)) return refuse('contains-volumes');
   const pods = podsUsing(cluster, claim);
   const node = bound ? nodeOf(bound) : context.saved.volume.node;
   const volume = { ...claim, node: readyNode(cluster, node) };
@@ -118,7 +120,10 @@ const readyNode = ({ nodes }: ClusterStorage, name?: string) =>
 
 /** A static volume's StorageClass can't provision volumes, and the class in an old backup may no longer exist. */
 function provision({ plan, cluster, saved }: Context, claim: Claim, like: Spec) {
-  const dynamic = cluster.classes.filter(({ provisioner }) => provisioner !== 'kubernetes.io/no-provisioner');
+  // The restore empties the new volume, so it must have a folder of its own.
+  const dynamic = cluster.classes.filter(
+    (each) => each.provisioner !== 'kubernetes.io/no-provisioner' && !reusesFolders(each),
+  );
   const preset = dynamic.find(
     ({ metadata }) => metadata?.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true',
   );

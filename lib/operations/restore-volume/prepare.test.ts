@@ -54,6 +54,14 @@ const onSharedDisk = volume(
 );
 const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['node-2'] }];
 const onDeadNode = volume({ nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } });
+const onNfs = (path: string, other: string, server = 'nas') => ({
+  volumes: [...volume({ nfs: { server: 'nas', path } }).volumes, { spec: { nfs: { server, path: other } } }],
+});
+const emptyExport = {
+  metadata: { name: 'pv-manual7', labels: { 'nfs-client-provisioner': 'nfs' } },
+  spec: { nfs: { server: 'nas', path: '/srv' } },
+};
+const classWith = (parameters: object) => ({ classes: [{ ...usual.classes[0], parameters }] });
 const pending = claim({}, { labels: { 'slipway.io/restore-pending': 'true' } });
 
 test.each<[string, object, object]>([
@@ -68,6 +76,13 @@ test.each<[string, object, object]>([
   ['create room load', { destination: 'new' }, {}],
   ['create room load', { destination: 'new', newClaim: 'test/manual7' }, {}],
   ['create room load', { destination: 'new' }, { claims: [], pods: [] }],
+  ['check create room stop keep load start', {}, onNfs('/srv/a', '/srv')],
+  ['check create room stop keep load start', {}, onNfs('/srv/a', '/srv/ab')],
+  ['check create room stop keep load start', {}, onNfs('/srv', '/srv/a', 'other')],
+  ['create room load', { destination: 'new' }, onNfs('/srv', '/srv/a')],
+  ['create room load', { destination: 'new' }, classWith({ pathPattern: `\${.PVC.namespace}/\${.PVC.name}` })],
+  ['create room load', { destination: 'new' }, classWith({ pathPattern: '{{ .PVName }}' })],
+  ['create room load', { destination: 'new' }, classWith({ subDir: `\${pv.metadata.name}` })],
   // A pod is waiting for the deleted claim.
   ['create room load stop swap start', { destination: 'new' }, { claims: [] }],
 ])('a volume restore runs the steps "%s" for the form %j (case %#)', async (actions, form, change) => {
@@ -90,7 +105,15 @@ test.each<[string, object, object | null]>([
   ['unmountable', {}, { claims: [{ ...original, status: { phase: 'Lost' } }] }],
   ['no-node', {}, volume({ hostPath: { path: '/srv/a' } })],
   ['nothing-to-copy', {}, pending],
+  ['contains-volumes', {}, onNfs('/srv', '/srv/a')],
+  ['contains-volumes', { current: 'overwrite' }, onNfs('/srv/', '/srv/a/b')],
+  ['contains-volumes', { current: 'replace' }, onNfs('/', '/a')],
+  ['contains-volumes', {}, { volumes: [emptyExport] }],
   ['no-class', {}, { classes: [] }],
+  // The example in the NFS provisioner's README. A safety copy would get the folder of the whole namespace.
+  ['no-class', {}, classWith({ pathPattern: `\${.PVC.namespace}/\${.PVC.annotations.nfs.io/storage-path}` })],
+  ['no-class', { current: 'replace' }, classWith({ pathPattern: `\${.PVC.labels.name}` })],
+  ['no-class', { destination: 'new' }, classWith({ subdir: `\${pvc.metadata.namespace}` })],
   ['quota', {}, quota('requests.storage', '1Gi', '2047Mi')],
   ['quota', { destination: 'new' }, quota('count/persistentvolumeclaims', '2', '2')],
   ['quota', { current: 'replace' }, quota('longhorn.storageclass.storage.k8s.io/persistentvolumeclaims', '2', '2')],

@@ -18,6 +18,7 @@ const volumes = [
   { metadata: { name: 'made', ...made } },
   { metadata: { name: 'local', ...made }, spec: { nodeAffinity: { required: { nodeSelectorTerms: [onNode] } } } },
   { metadata: { name: 'nas' } },
+  { metadata: { name: 'root', labels: { 'nfs-subdir-external-provisioner': 'nfs' } } },
 ];
 
 test('every bound claim is backed up or listed as omitted, with Rainbond’s claims last', () => {
@@ -26,6 +27,7 @@ test('every bound claim is backed up or listed as omitted, with Rainbond’s cla
     claim('rbd-system/data-rbd-monitor-0'),
     claim('shop/used', { volumeName: 'local' }),
     claim('shop/of-a-finished-job', { volumeName: 'nas' }),
+    claim('default/pvc-nfs', { volumeName: 'root' }),
     claim('shop/disk', { volumeMode: 'Block' }),
     claim('shop/single', { accessModes: ['ReadWriteOncePod'] }),
     claim('shop/logs', {}, { annotations: { 'slipway.io/backup': 'exclude' } }),
@@ -44,6 +46,7 @@ test('every bound claim is backed up or listed as omitted, with Rainbond’s cla
     { namespace: 'rbd-system', claim: 'rbd-hub', use: 'idle' },
   ]);
   expect(found.leftOut.map(({ claim: name, why }) => `${name} ${why}`)).toEqual([
+    'pvc-nfs export',
     'disk block',
     'logs excluded',
     'slipway-backup-1 disposable',

@@ -6,10 +6,11 @@ import { type SavedVolume, savedVolumeSchema } from '@/lib/runbook/transfer';
 import { problemOf } from '../problem-of';
 import { restoreStateAnnotation, type SafetyCopy } from './load-state';
 import { withRestoreStateFromRuns } from './recorded-loads';
+import { isProvisionerExport } from './shared-folders';
 import { type Claim, nameOf } from './steps';
 import { claimConsistencyGroups } from './together';
 
-type LeftOut = Claim & { why: 'disposable' | 'block' | 'excluded' };
+type LeftOut = Claim & { why: 'disposable' | 'block' | 'export' | 'excluded' };
 /** A claim that a backup can save, even if it is excluded. */
 export type ConfiguredClaim = Claim &
   Pick<ClaimSettings, 'method' | 'pauseSeconds'> & { component: string; snapshots: boolean };
@@ -66,8 +67,8 @@ export function classifyVolumes({ claims, volumes, pods }: Objects): ClusterVolu
     // An unbound claim has no data.
     if (object.status?.phase !== 'Bound') continue;
     const live = used.has(nameOf(claim));
-    const why = whyLeftOut(object);
     const volume = byName.get(object.spec?.volumeName);
+    const why = whyLeftOut(object, volume);
     const node = volume && nodeOf(volume);
     const provisioned = volume?.metadata?.annotations?.['pv.kubernetes.io/provisioned-by'];
     const { method, pauseSeconds } = claimSettings(object);
@@ -96,7 +97,7 @@ export function classifyVolumes({ claims, volumes, pods }: Objects): ClusterVolu
   return {
     ...found,
     together: claimConsistencyGroups(
-      claims.filter((each) => !whyLeftOut(each)),
+      claims.filter((each) => !whyLeftOut(each, byName.get(each.spec?.volumeName))),
       pods,
     ),
   };
@@ -108,9 +109,10 @@ function workloadOf({ metadata }: V1Pod = {}): string {
   return owner?.kind === 'ReplicaSet' ? owner.name.replace(/-\w+$/, '') : (owner?.name ?? metadata?.name ?? '');
 }
 
-function whyLeftOut(claim: V1PersistentVolumeClaim): LeftOut['why'] | null {
+function whyLeftOut(claim: V1PersistentVolumeClaim, volume: V1PersistentVolume = {}): LeftOut['why'] | null {
   if (isDisposableClaim(claim) || claim.metadata?.deletionTimestamp) return 'disposable';
   if (claim.spec?.volumeMode === 'Block') return 'block';
+  if (isProvisionerExport(volume)) return 'export';
   return claimSettings(claim).method === 'exclude' ? 'excluded' : null;
 }
 
