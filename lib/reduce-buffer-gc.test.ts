@@ -32,7 +32,7 @@ for (let count = 0; count < 1024; count++) {
   peak = Math.max(peak, process.memoryUsage().arrayBuffers - before);
 }
 process.stdout.write(String(peak / 2 ** 20));`;
-  // With background threads, the result would depend on the machine's load.
-  const options = ['--single-threaded-gc', '--input-type=module', '-e', program];
+  // Background threads and incremental marking would make the result depend on the machine's load.
+  const options = ['--single-threaded-gc', '--no-incremental-marking', '--input-type=module', '-e', program];
   expect(Number.parseFloat(execFileSync(process.execPath, options, { encoding: 'utf8' }))).toBeLessThan(64);
 });
