@@ -100,7 +100,9 @@ test('preflight names root_squash and other wrong exports, without mount.nfs', {
       expect((await nfsResults())[check], configuration).toMatchObject({ severity: 'block', values });
     }
     await page.goto(`${plan}/review`);
-    await expect(page.getByText(/denies root access \(root_squash/).first()).toBeVisible({ timeout: 120_000 });
+    const finding = page.getByText(/denies root access \(root_squash/).first();
+    await expect(finding).toBeVisible({ timeout: 120_000 });
+    await finding.scrollIntoViewIfNeeded();
     await saveScreenshot(page, 'lab-nfs-root-squash');
   } finally {
     await lab.ssh(worker, 'mv /root/mount.nfs /sbin/');

@@ -20,10 +20,13 @@ const table: readonly [readonly Grade[], string][] = [
     api.reach api.permissions cluster.storageclass node.address node.hostname node.ports`,
   ],
   [['block', 'risk'], 'mysql.databases disk.data net.pods'],
-  [['block', 'risk', 'warn'], 'os.supported disk.used disk.avail time.skew nfs.mount nfs.squash node.runtime'],
+  [
+    ['block', 'risk', 'warn'],
+    'os.supported disk.used disk.avail time.skew nfs.mount nfs.squash node.runtime apparmor.tools',
+  ],
   [
     ['block', 'warn'],
-    `os.kernel apparmor.tools tools.present tools.nfs tools.iscsi hostname.unique port.local.free lb.gateway lb.api
+    `os.kernel tools.present tools.nfs tools.iscsi hostname.unique port.local.free lb.gateway lb.api
     mysql.version registry.tls etcd.reach etcd.tls etcd.expiry etcd.members
     cluster.nodes cluster.capacity cluster.shared cluster.terminating node.ready`,
   ],

@@ -100,7 +100,7 @@ const selinuxLabels = hostCheck({
 
 /**
  * Without the parser, containerd 2 runs without AppArmor (pkg/apparmor, HostSupports) and only rejects pods with a
- * profile. RKE2 and Rainbond list the parser as a requirement, so the check blocks for them.
+ * profile. RKE2 requires the parser. Rainbond lists it as a requirement too, but runs without it on kubeadm.
  */
 const apparmorTools = hostCheck({
   id: 'apparmor.tools',
@@ -117,7 +117,8 @@ if type -P apparmor_parser >/dev/null; then echo 'parser there'; else echo 'pars
     if (!enabled || !parser) return unreadable(reading);
     const values = { kernel: enabled === 'Y' ? 'on' : 'off', parser };
     if (enabled !== 'Y' || parser === 'there') return passed(values);
-    return finding(distributionOf(plan).made && plan.rainbond.kind === 'none' ? 'warn' : 'block', values);
+    if (!distributionOf(plan).made) return finding('block', values);
+    return finding(plan.rainbond.kind === 'none' ? 'warn' : 'risk', values);
   },
   fix: {
     // Offline installs have no repository that provides the package.
