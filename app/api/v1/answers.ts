@@ -137,3 +137,8 @@ export const newRevision = z.object({ revision: z.number().int() });
 export const startedRun = z.object({ runId: z.string(), number: z.number().int() });
 export const nothing = z.null();
 export const oneTimeToken = z.object({ token: z.string() });
+export const preview = z.object({
+  runbookSha256: z.string(),
+  steps: z.number().int(),
+  hosts: z.array(z.string()).meta({ description: 'Hosts that run a step, and the host that the form names' }),
+});
