@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { scriptFile } from '@/lib/text/script-file';
 import { probeImage } from '../probe-image';
@@ -12,7 +12,8 @@ import { httpRequestScript } from './entry-proof';
 import { rainbondNodes } from './nodes';
 import { regionFunctions } from './region';
 import { planWith, targetOf } from './testing';
-import { apiForKubectl, hasKubectl, runWithKubectl } from './testing/kubectl';
+import { hasKubectl } from './testing/kubectl';
+import { component, componentStatus, ns, pod, rainbondApi } from './testing/rainbond-api';
 
 const proofPods = scriptFile('lib/runbook/rainbond/registry-proof-pods.sh');
 
@@ -101,40 +102,7 @@ test('http_ask sends the Host header and prints the response', async () => {
 });
 
 describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
-  let api: Awaited<ReturnType<typeof apiForKubectl>>;
-  beforeAll(async () => {
-    api = await apiForKubectl();
-  });
-  afterAll(() => api.close());
-  const ns = '/namespaces/rbd-system';
-  beforeEach(() => {
-    api.unlistAll();
-    api.relist(`/apis/apps/v1${ns}/deployments`, []);
-  });
-  const component = (name: string, replicas: number | undefined, status?: object) => ({
-    apiVersion: 'rainbond.io/v1alpha1',
-    kind: 'RbdComponent',
-    metadata: { name, namespace: 'rbd-system' },
-    spec: replicas === undefined ? {} : { replicas },
-    ...(status ? { status } : {}),
-  });
-  const well = (readyReplicas: number, Ready = 'True') => ({
-    replicas: readyReplicas,
-    readyReplicas,
-    conditions: [
-      { type: 'PodReady', status: 'True' },
-      { type: 'Ready', status: Ready },
-    ],
-  });
-  const components = (...list: object[]) =>
-    api.relist(`/apis/rainbond.io/v1alpha1${ns}/rbdcomponents`, list as Record<string, unknown>[]);
-  const pod = (name: string, nodeName: string, Ready = 'True', metadata = {}) => ({
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name, namespace: 'rbd-system', ...metadata },
-    spec: { nodeName },
-    status: { phase: 'Running', conditions: [{ type: 'Ready', status: Ready }] },
-  });
+  const { run, relist, components } = rainbondApi();
 
   const consoleObserve = () => {
     const { rainbond } = targetOf(planWith());
@@ -143,29 +111,29 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
       rainbondConsole(target)
         ?.verify.replace(/^export PATH.*\n/, '')
         .replace(/sleep 20/, 'true') ?? '';
-    return runWithKubectl(api, script);
+    return run(script);
   };
 
   test('accepts Rainbond console replicas on two hosts', async () => {
-    components(component('rbd-app-ui', 2, well(2)));
-    api.relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-2')]);
+    components(component('rbd-app-ui', 2, componentStatus(2)));
+    relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-2')]);
     expect(await consoleObserve()).toMatchObject({ code: 0 });
   });
 
   test('doesn’t count the migration Job’s pod as a console replica', async () => {
-    components(component('rbd-app-ui', 2, well(2)));
-    api.relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-migrations-x', 'node-2')]);
+    components(component('rbd-app-ui', 2, componentStatus(2)));
+    relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-migrations-x', 'node-2')]);
     expect(await consoleObserve()).toMatchObject({ code: 1, out: '1 of 2 console replicas are ready\n' });
   });
 
   test('rejects replicas that share a host, are terminating or were scaled down', async () => {
-    components(component('rbd-app-ui', 2, well(2)));
-    api.relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-1')]);
+    components(component('rbd-app-ui', 2, componentStatus(2)));
+    relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-1')]);
     expect(await consoleObserve()).toMatchObject({ code: 1, out: 'all console replicas are on node-1\n' });
     const leaving = { deletionTimestamp: '2026-01-01T00:00:00Z' };
-    api.relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-2', 'True', leaving)]);
+    relist(`/api/v1${ns}/pods`, [pod('rbd-app-ui-a', 'node-1'), pod('rbd-app-ui-b', 'node-2', 'True', leaving)]);
     expect(await consoleObserve()).toMatchObject({ code: 1, out: '1 of 2 console replicas are ready\n' });
-    components(component('rbd-app-ui', 1, well(1)));
+    components(component('rbd-app-ui', 1, componentStatus(1)));
     expect(await consoleObserve()).toMatchObject({
       code: 1,
       out: 'RbdComponent rbd-app-ui specifies 1 replicas, expected 2\n',
@@ -185,16 +153,16 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
     const binaryData = { 'client.pem': certificate, 'client.key.pem': certificate, 'ca.pem': certificate };
     const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'region-config', namespace: 'rbd-system' } };
     const at = `/api/v1${ns}/configmaps`;
-    api.relist(at, [{ ...map, data, binaryData }]);
-    expect(await runWithKubectl(api, `${regionFunctions}\nregion_complete`)).toEqual({ code: 0, out: '' });
-    expect(await runWithKubectl(api, `${regionFunctions}\nregion_file ca.pem`)).toMatchObject({
+    relist(at, [{ ...map, data, binaryData }]);
+    expect(await run(`${regionFunctions}\nregion_complete`)).toEqual({ code: 0, out: '' });
+    expect(await run(`${regionFunctions}\nregion_file ca.pem`)).toMatchObject({
       out: expect.stringMatching(/^-----BEGIN/),
     });
-    api.relist(at, [{ ...map, data, binaryData: { 'client.pem': certificate, 'ca.pem': certificate } }]);
-    const lacking = await runWithKubectl(api, `${regionFunctions}\nregion_complete`);
+    relist(at, [{ ...map, data, binaryData: { 'client.pem': certificate, 'ca.pem': certificate } }]);
+    const lacking = await run(`${regionFunctions}\nregion_complete`);
     expect(lacking).toEqual({ code: 1, out: 'region-config has no client.key.pem\n' });
-    api.relist(at, []);
-    expect((await runWithKubectl(api, `${regionFunctions}\nregion_complete`)).out).toContain('not found');
+    relist(at, []);
+    expect((await run(`${regionFunctions}\nregion_complete`)).out).toContain('not found');
   });
 
   test('picks a probe image that every node has, preferring flannel, or else the fallback', async () => {
@@ -205,8 +173,8 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
       status: { images: images.map((image) => ({ names: [`${image.split(':')[0]}@sha256:0f`, image], sizeBytes: 1 })) },
     });
     const chosen = async (...nodes: object[]) => {
-      api.relist('/api/v1/nodes', nodes);
-      const { code, out } = await runWithKubectl(api, `${probeImage}\nprobe_image r/registry:2.6.2`);
+      relist('/api/v1/nodes', nodes);
+      const { code, out } = await run(`${probeImage}\nprobe_image r/registry:2.6.2`);
       expect(code, out).toBe(0);
       return out.trim();
     };
@@ -226,12 +194,12 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
       metadata: { name },
       status: { nodeInfo: { architecture }, conditions: [{ type: 'Ready', status: Ready }] },
     });
-    api.relist('/api/v1/nodes', [
+    relist('/api/v1/nodes', [
       node('node-1', 'amd64', 'True'),
       node('node-2', 'arm64', 'True'),
       node('node-3', 'amd64', 'False'),
     ]);
-    const { out } = await runWithKubectl(api, `${proofPods}\npods`);
+    const { out } = await run(`${proofPods}\npods`);
     const pods = parseAllDocuments(out)
       .map((document) => document.toJS())
       .filter(Boolean);
@@ -246,13 +214,13 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
     });
     const at = '/api/v1/namespaces/slipway-proof/pods';
     const waiting = { state: { waiting: { reason: 'ErrImagePull', message: 'x509: unknown authority' } } };
-    api.relist(at, [pulling('node-1', 'Succeeded'), pulling('node-2', 'Pending', [waiting])]);
-    expect(await runWithKubectl(api, `${proofPods}\npulled`)).toEqual({
+    relist(at, [pulling('node-1', 'Succeeded'), pulling('node-2', 'Pending', [waiting])]);
+    expect(await run(`${proofPods}\npulled`)).toEqual({
       code: 1,
       out: 'the test image from goodrain.me has not run on node-2: Pending ErrImagePull x509: unknown authority\n',
     });
-    api.relist(at, [pulling('node-1', 'Succeeded'), pulling('node-2', 'Succeeded')]);
-    expect(await runWithKubectl(api, `${proofPods}\npulled`)).toEqual({ code: 0, out: '' });
+    relist(at, [pulling('node-1', 'Succeeded'), pulling('node-2', 'Succeeded')]);
+    expect(await run(`${proofPods}\npulled`)).toEqual({ code: 0, out: '' });
   });
 
   test('annotates and labels nodes by role', async () => {
@@ -268,10 +236,10 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
       { ...gateway[1], 'slipway.io/build': 'true' },
     ] as const;
     const verify = rainbondNodes(target).verify.replace(/^export PATH.*\n/, '');
-    api.relist('/api/v1/nodes', [node('node-1', ...both), node('node-2', ...both), node('node-3', ...gateway)]);
-    expect(await runWithKubectl(api, verify)).toMatchObject({ code: 0 });
-    api.relist('/api/v1/nodes', [node('node-1', ...both), node('node-2', ...gateway), node('node-3', ...gateway)]);
-    expect(await runWithKubectl(api, verify)).toMatchObject({
+    relist('/api/v1/nodes', [node('node-1', ...both), node('node-2', ...both), node('node-3', ...gateway)]);
+    expect(await run(verify)).toMatchObject({ code: 0 });
+    relist('/api/v1/nodes', [node('node-1', ...both), node('node-2', ...gateway), node('node-3', ...gateway)]);
+    expect(await run(verify)).toMatchObject({
       code: 1,
       out: 'node-2 is missing the annotation rainbond.io/chaos-node=true\n',
     });
