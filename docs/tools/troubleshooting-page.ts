@@ -63,7 +63,7 @@ const intro: Record<Language, string[]> = {
     '| Pod 处于 ImagePullBackOff | 检查镜像名称和[镜像源](../install/mirrors.md)。离线环境需先[导入镜像](../install/builds.md) |',
     '| 故障主机上的 Pod 一直 Terminating | [确认主机已关机](host-failure.md) |',
     '| 恢复后应用没有 Pod | 如果其 PVC 带有 `slipway.io/restore-pending` 标签，请[恢复该存储卷](restore-volume.md) |',
-    '| MySQL 无法写入 | 启动缺失的主机。无法启动时，[恢复 MySQL 组](mysql-backup.md)或[切换主从](../install/database.md) |',
+    '| MySQL 无法写入 | 启动缺失的主机。无法启动时，[重建多数派](mysql-backup.md)或[切换主从](../install/database.md) |',
     '| 备份不完整或失败 | 运行页面会列出失败的步骤。[排除原因](partial-backups.md)后重新备份 |',
     '| 备份提示有运行中的数据库 | 为其存储卷选择[一致性备份方式](volume-backup.md) |',
     '| 部署 Webhook 返回 403 | 将发送方加入 [Webhook 网段](../install/rainbond-console.md) |',
@@ -115,7 +115,7 @@ const sections: Record<Language, Section[]> = {
       about: '登录主机以及在主机上执行命令。步骤失败时的原因使用相同的代码。',
     },
     {
-      ...{ texts: ['run.causes'], heading: '失败的步骤', columns: ['代码', '已知原因', '处理方法'] },
+      ...{ texts: ['run.causes'], heading: '失败的步骤', columns: ['代码', '原因', '处理方法'] },
       about: '运行页面会在步骤的输出中识别以下原因。',
     },
     {
@@ -128,11 +128,11 @@ const sections: Record<Language, Section[]> = {
     },
     {
       ...{ texts: ['errors'], heading: '页面', columns: ['代码', '提示'] },
-      about: '页面上的操作被拒绝。[HTTP API](../admin/api.md) 在 `error` 中返回相同的代码。',
+      about: '页面上的操作被拒绝。[HTTP API](../admin/api.md#错误) 在 `error` 中返回相同的代码。',
     },
     {
       ...{ texts: ['api.errors'], heading: 'HTTP API', columns: ['代码', '提示'] },
-      about: '脚本得到的提示与页面不同，或只有脚本会得到的代码。',
+      about: '只有脚本会收到的代码和提示。',
     },
   ],
 };
