@@ -38,6 +38,7 @@ let plan = kept ?? '';
 const api = () => planApi(platform.page, plan);
 const entry = () => applicationVip(platform.facts);
 const serve = (configuration: string) => lab.run('service', server, 'nfs', configuration);
+const folderOf = (volume: string) => `${volume.replace('/', '-')}-pvc-*`;
 const onServer = async (command: string) => (await lab.ssh(server, `cd ${exported} && ${command}`)).trim();
 
 /** Reruns the NFS checks, and returns the worker's results by check. */
@@ -58,7 +59,7 @@ async function allOrders(): Promise<number[]> {
 const commitOrder = () => expect(() => addOrder(entry(), state.orders, Date.now())).toPass(slowPollOptions);
 
 async function expectPostgresOwnsItsFiles(): Promise<void> {
-  const folder = `${(await findDatabase(platform.facts)).volume.replace('/', '-')}-pvc-*`;
+  const folder = folderOf((await findDatabase(platform.facts)).volume);
   expect(await onServer(`stat -c '%u:%g %a' ${folder} ${folder}/global/pg_control`)).toBe('999:999 700\n999:999 600');
 }
 
@@ -151,15 +152,25 @@ test('a backup pauses PostgreSQL, and skips the provisioner’s claim', { tag: '
   const log = await run.log();
   const { backups } = await api().send<{ backups: object[] }>('GET', 'backups');
   expect(backups[0], log).toMatchObject({ partial: false });
-  const { volumes } = await api().send<{ volumes: { namespace: string; claim: string }[] }>('GET', 'backups/volumes');
+  const { volumes } = await api().send<{ volumes: { namespace: string; claim: string; last: unknown }[] }>(
+    'GET',
+    'backups/volumes',
+  );
   const saved = volumes.find(({ namespace, claim }) => `${namespace}/${claim}` === volume);
   expect(saved, log).toMatchObject({ last: { method: 'paused' } });
   expect(volumes.map(({ namespace }) => namespace)).not.toContain('slipway-storage');
+  expect(log).not.toContain('slipway-storage/nfs-root');
+  expect(
+    volumes.filter(({ last }) => !last),
+    log,
+  ).toEqual([]);
 });
 
 test('a restore returns the saved orders, with the files’ owners and modes', { tag: '@backup' }, async () => {
   const { volume } = await findDatabase(platform.facts);
   await commitOrder();
+  // The restore keeps the volume's folder, so it must reset this mode.
+  await onServer(`rm -rf archived-* && chmod 750 ${folderOf(volume)}`);
   await (await api().start('restore-volume', { volume })).endsAs('succeeded');
   expect(await allOrders()).toEqual(state.committed);
   await expectPostgresOwnsItsFiles();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleFacts, samplePlan } from '@/lib/plan/samples';
+import { sampleFacts, samplePlan, withRainbond } from '@/lib/plan/samples';
 import { contextOf, evaluateHostCheck, testUnreadable } from '../testing';
 import { securityChecks } from './security';
 
@@ -98,6 +98,12 @@ test('apparmor.tools: treats a missing parser as a warning, or as blocking for R
     plan.kubernetes.distribution = 'rke2';
   });
   expect(evaluateHostCheck(apparmor, printed, rke2)).toMatchObject({ severity: 'block' });
+});
+
+test('apparmor.tools: lets the user accept a missing parser for Rainbond on kubeadm', () => {
+  const context = onOs('debian', '12', withRainbond);
+  const outcome = evaluateHostCheck(apparmor, 'enabled Y\nparser missing\n', context);
+  expect(outcome).toMatchObject({ severity: 'block', risk: true });
 });
 
 test('apparmor.tools: offers a fix only for online installs', () => {
