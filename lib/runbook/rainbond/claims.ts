@@ -6,6 +6,19 @@ import { clusterStep } from './cluster-step';
 import { namespace } from './names';
 import type { RainbondTarget } from './target';
 
+export const claimManifest = (
+  { name, gib, shared }: RainbondClaim,
+  storage: { name: string; shared: boolean },
+  label = '',
+) => `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: ${name}, namespace: ${namespace}${label && `, labels: {${label}: "true"}`}}
+spec:
+  accessModes: [${shared && storage.shared ? 'ReadWriteMany' : 'ReadWriteOnce'}]
+  storageClassName: ${JSON.stringify(storage.name)}
+  resources: {requests: {storage: ${gib}Gi}}
+`;
+
 /**
  * Creates claims before the operator, which reuses existing ones. The operator's claims would be larger than most disks
  * and ReadWriteOnce, which blocks replicas on other hosts. Null if volumes are local to one host.
@@ -19,14 +32,6 @@ export function rainbondSharedClaims(target: RainbondTarget): Step | null {
   );
   if (wanted.length === 0) return null;
   const path = '/run/slipway/rainbond-claims/claims.yaml';
-  const manifest = ({ name, gib, shared }: RainbondClaim) => `apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: ${name}, namespace: ${namespace}}
-spec:
-  accessModes: [${shared && storage.shared ? 'ReadWriteMany' : 'ReadWriteOnce'}]
-  storageClassName: ${JSON.stringify(storage.name)}
-  resources: {requests: {storage: ${gib}Gi}}
-`;
   const names = wanted.map(({ name }) => name).join(' ');
   const there = `there() {
   local name
@@ -38,7 +43,7 @@ spec:
     action: 'rainbond-claims',
     phase: 'rainbond',
     needs: [stepId('rainbond-namespace', { name: target.runner.host }), ...target.needs],
-    files: [file(path, '0600', wanted.map(manifest).join('---\n'))],
+    files: [file(path, '0600', wanted.map((claim) => claimManifest(claim, storage)).join('---\n'))],
     observe: `${there}
 there >/dev/null 2>&1 || exit 1`,
     act: `# what a claim asks for can't be changed: one of before stays

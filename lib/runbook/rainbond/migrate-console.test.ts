@@ -70,6 +70,7 @@ cd "$LAB/cluster"
 shift "$([ "$1" = -n ] && echo 2 || echo 0)"
 case $1 in
   apply) cp "$3" component.yaml ;;
+  create) [ ! -e component.yaml ] && cat > claim.yaml ;;
   patch) cp "\${@: -1}" patch.json ;;
   annotate) echo "\${5#*=}" > state ;;
   delete) rm -f component.yaml state ;;
@@ -78,6 +79,8 @@ case $1 in
     *rainbondclusters*) [ -f rainbond ] ;;
     *console-move*) [ ! -f state ] || cat state ;;
     *rbdcomponents*) cat mark 2>/dev/null || [ ! -f component.yaml ] || echo true ;;
+    *storageclass*) echo "$3" ;;
+    *persistentvolumeclaims*) [ ! -f claim.yaml ] || echo "$3" ;;
     *readyReplicas*) echo 1 ;;
   esac ;;
   exec) shift 6
@@ -206,6 +209,18 @@ describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
     expect(JSON.parse(read('cluster/patch.json'))).toMatchObject({
       spec: { uiDatabase: { host: '10.0.0.51', password: 'lab\'s "$pw"\\' } },
     });
+  });
+
+  test('creates a shared claim before a 6.x console, and keeps it on a retry', async () => {
+    const six = planWith({
+      database: external,
+      rainbond: rainbondSchema.parse({ kind: '6.x', console: false, sharedVolumes: true }),
+    });
+    const step =
+      compileConsoleMigration(targetOf(six), old).steps.find(({ action }) => action === 'console-component') ??
+      expect.fail('no step');
+    expect([await run(step, 'act'), await run(step, 'act')]).toMatchObject([{ code: 0 }, { code: 0 }]);
+    expect(read('cluster/claim.yaml')).toMatch(/rbd-app-ui-data.*migrated-console.*ReadWriteMany/s);
   });
 
   test('copies any value unchanged, and skips tables and columns of earlier releases', async () => {

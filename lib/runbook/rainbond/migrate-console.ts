@@ -1,15 +1,18 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { databaseSecret } from '@/lib/modules/database/external/traits';
+import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
+import { rainbondClaims } from '@/lib/plan/rainbond/rainbond-claims';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import { CompileError } from '../compile-error';
 import { type Runbook, runbookSchema, type SecretSpec, type Step } from '../runbook';
 import { file, recheckWithRetry, step, stepId, waitFor } from '../step';
+import { claimManifest } from './claims';
 import { clusterSecrets, clusterStep } from './cluster-step';
 import { consoleVariables } from './console-variables';
 import { httpRequestScript } from './entry-proof';
-import { namespace } from './names';
+import { movedConsoleLabel, namespace } from './names';
 import type { RainbondTarget } from './target';
 import { consoleOf } from './values-common';
 
@@ -31,15 +34,13 @@ export type DockerConsole = {
 export const dockerConsoleDefaults = { container: 'rainbond-allinone', dataFolder: '/root/rainbonddata', port: 7071 };
 
 const component = 'rbd-app-ui';
-/** Marks the objects that the migration created, so that a rollback removes only those. */
-const made = 'slipway.io/migrated-console';
 const scripts = 'lib/runbook/rainbond/console-move';
 const accessOutput = 'migration-kubeconfig';
 const imageOutput = 'console-image';
 
 /**
  * The manifest that `grctl migrate` would create. That command would expose the database password in the process list.
- * It has one replica: each 5.17 pod signs logins with its own key, and the 6.x operator creates a ReadWriteOnce claim.
+ * It has one replica until an install takes it over (console-move/take-over.sh).
  */
 function manifest({ plan, rainbond }: ConsoleTarget, { port }: DockerConsole): string {
   const { database } = plan;
@@ -60,7 +61,7 @@ kind: RbdComponent
 metadata:
   name: ${component}
   namespace: ${namespace}
-  labels: {belongTo: rainbond-operator, creator: Rainbond, name: ${component}, port: ${JSON.stringify(String(port))}, ${made}: "true"}
+  labels: {belongTo: rainbond-operator, creator: Rainbond, name: ${component}, port: ${JSON.stringify(String(port))}, ${movedConsoleLabel}: "true"}
 spec:
   replicas: 1
   priorityComponent: false
@@ -69,6 +70,22 @@ spec:
   env:
 ${lines.join('\n')}
   - {name: MYSQL_PASS, value: "@{secret:${databaseSecret}|json}"}
+`;
+}
+
+/** Creates the 6.x console's claim before the operator does. Its ReadWriteOnce claim would rule out more replicas. */
+function sharedClaimScript({ plan, rainbond }: ConsoleTarget): string {
+  const storage = storageClassOf(plan);
+  const claim = rainbondClaims({ ...plan, rainbond: { ...rainbond, console: true } }).find(
+    (each) => each.component === component,
+  );
+  if (!claim || !storage?.shared || !('sharedVolumes' in rainbond && rainbond.sharedVolumes)) return '';
+  // An existing cluster may lack the plan's StorageClass.
+  return `class=$(kubectl get storageclass ${quote(storage.name)} --ignore-not-found -o name)
+claim=$(kubectl -n ${namespace} get persistentvolumeclaims ${claim.name} --ignore-not-found -o name)
+if [ -n "$class" ] && [ -z "$claim" ]; then
+  kubectl create -f - <<< ${quote(claimManifest(claim, storage, movedConsoleLabel))}
+fi
 `;
 }
 
@@ -129,7 +146,7 @@ new_responds() {
       files: [file(manifestPath, '0600', manifest(target, old)), file(patchPath, '0600', databasePatch(target))],
       observe: `${newConsole}
 ${responds}
-found=$(of_new 'go-template={{index .metadata.labels "${made}"}}') || exit 2
+found=$(of_new 'go-template={{index .metadata.labels "${movedConsoleLabel}"}}') || exit 2
 case $found in true) ;; '') exit 1 ;; *) echo 'The cluster already has a Rainbond console that was not created by a migration' >&2; exit 2 ;; esac
 new_ready && new_responds || exit 1`,
       act: `${newConsole}
@@ -138,7 +155,7 @@ database=$(kubectl -n ${namespace} get rainbondclusters.rainbond.io rainbondclus
 if [ -z "$database" ]; then
   kubectl -n ${namespace} patch rainbondclusters.rainbond.io rainbondcluster --type merge --patch-file ${patchPath} >/dev/null
 fi
-kubectl apply -f ${manifestPath}
+${sharedClaimScript(target)}kubectl apply -f ${manifestPath}
 echo "The nodes need image $(of_new 'jsonpath={.spec.image}'). If they cannot pull it, copy it with docker save and ctr -n k8s.io images import"
 wait_for 900 'the new console' new_ready`,
       verify: `${responds}\n${recheckWithRetry('new_responds')}`,
@@ -198,10 +215,10 @@ function stepsBack(target: ConsoleTarget, old: DockerConsole): Step[] {
       action: 'console-remove-new',
       phase: 'return',
       needs: [stepId('console-start-old', { name: old.host })],
-      observe: `left=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name) || exit 2
+      observe: `left=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io,persistentvolumeclaims -l ${movedConsoleLabel}=true -o name) || exit 2
 [ -z "$left" ] || exit 1`,
-      act: `kubectl -n ${namespace} delete rbdcomponents.rainbond.io -l ${made}=true --timeout=120s`,
-      verify: `left=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io -l ${made}=true -o name) || exit 1
+      act: `kubectl -n ${namespace} delete rbdcomponents.rainbond.io,persistentvolumeclaims -l ${movedConsoleLabel}=true --timeout=120s`,
+      verify: `left=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io,persistentvolumeclaims -l ${movedConsoleLabel}=true -o name) || exit 1
 [ -z "$left" ] || { echo 'The console created by the migration still exists' >&2; exit 1; }`,
       estimateSeconds: 10,
     }),
