@@ -5,10 +5,19 @@ import { entryOf, installPlatform, newSlipway, type Platform } from './recovery/
 import { requestThroughGateway, signIn } from './smoke/ready';
 import { changePlan } from './testing/change-plan';
 import { container, installDocker, startDockerConsole } from './testing/docker-console';
-import { acceptKey, field, newCredential, openStep, planAddress, waitForSave } from './testing/journey';
+import {
+  acceptKey,
+  field,
+  install,
+  newCredential,
+  openStep,
+  planAddress,
+  review,
+  waitForSave,
+} from './testing/journey';
 import { lab } from './testing/lab';
 import { planApi } from './testing/plan-api';
-import { bundleWithRainbond, choose, mysql, realRainbond } from './testing/rainbond';
+import { bundleWithRainbond, choose, mysql, realRainbond, waitForRainbondInstall } from './testing/rainbond';
 
 /** node1 is a Rainbond cluster without a console. node2 isn't a node: it runs MySQL, and the console in Docker. */
 test.describe.configure({ mode: 'serial', timeout: 30 * 60_000 });
@@ -130,4 +139,33 @@ test('a rollback starts the old console with its data, and removes the new one @
   expect(await applicationsAt(docker.address)).toEqual(['late', 'shop']);
   await expect.poll(() => inRainbond('get pods -l name=rbd-app-ui -o name'), { timeout: 120_000 }).toBe('');
   expect(await requestThroughGateway(entry, state.domain, 'GET', '/')).toContain('Reference application');
+});
+
+test('an install takes over a moved console with its accounts, files and signing key @take-over', async () => {
+  const { page } = platform;
+  await (await start('move')).endsAs('succeeded');
+  const problems = async () =>
+    (await planApi(page, plan).send<{ problems: { kind: string }[] }>('GET', 'health')).problems.map(
+      ({ kind }) => kind,
+    );
+  await expect.poll(problems, { timeout: 120_000 }).toContain('console-unmanaged');
+  const identities = () =>
+    inRainbond("get pvc/rbd-app-ui-data secret/rbd-app-ui-secret -o 'jsonpath={.items[*].metadata.uid}'");
+  const before = await identities();
+
+  await page.goto(plan);
+  await changePlan(page, (document) => {
+    document.hosts = document.hosts.slice(0, 1);
+    Object.assign(document.rainbond, { console: true, consoleReplicas: 1 });
+  });
+  await review(page);
+  await install(page);
+  await waitForRainbondInstall(page, 20);
+
+  expect(await inRainbond('get rbdcomponents -l app.kubernetes.io/managed-by=Helm -o name')).toContain('rbd-app-ui');
+  await inRainbond('rollout status deployment/rbd-app-ui --timeout=300s');
+  expect(await identities()).toBe(before);
+  expect(await applicationsAt(entry)).toEqual(expect.arrayContaining(['late', 'shop']));
+  expect(await (await fetch(`http://${entry}:7070/data/media/uploads/logo.png`)).text()).toBe('logo');
+  await expect.poll(problems, { timeout: 120_000 }).not.toContain('console-unmanaged');
 });

@@ -117,3 +117,7 @@ test('in an existing cluster, a planned Rainbond console blocks migration only o
 test('rolling back a Rainbond console migration requires no database', () => {
   expect(prepare(planOf({ ...made, database: undefined }), { to: 'back' }).refused).toBeNull();
 });
+
+test('refuses a rollback after an install has taken over the console', () => {
+  expect(prepare(planOf({ ...made, rainbond: { kind: '5.17' } }), { to: 'back' }).refused?.code).toBe('console-there');
+});

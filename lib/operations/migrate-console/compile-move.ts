@@ -73,7 +73,7 @@ export function compileConsoleMigrationRequest(
   if (move && !rainbondOf(plan).docker && isRainbondOlderThan(plan, '6.9.0'))
     return refuse('not-for-6', { version: rainbond.version });
   if (move && database.kind !== 'external') return refuse('console-needs-database');
-  if (move && installed && rainbond.console) return refuse('console-there');
+  if (installed && rainbond.console) return refuse('console-there');
   if (!existing && !installed) return refuse('no-cluster');
   const hosts = consoleHosts(plan);
   if (hosts.length === 0) return refuse('no-ssh');

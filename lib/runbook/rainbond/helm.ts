@@ -1,4 +1,5 @@
 import { rainbondOf } from '@/lib/modules/of-plan';
+import { installVersionOf } from '@/lib/plan/images/rainbond-images';
 import { operatorReplicas } from '@/lib/plan/rainbond/rainbond-failover';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
@@ -9,7 +10,7 @@ import { chartPath } from './chart';
 import { clusterStep } from './cluster-step';
 import { applyCrds } from './crds';
 import { helmProgram } from './helm-program';
-import { namespace, release } from './names';
+import { movedConsoleLabel, namespace, release } from './names';
 import { startOperatorScript, stopOperatorScript } from './operator';
 import { postRenderer } from './post-renderer';
 import { prefilledCluster } from './prefilled-cluster';
@@ -32,6 +33,15 @@ function chartOf({ charts, runner }: RainbondTarget): { word: string; path: stri
  */
 const stateFunctions = (input: string) => `wanted_input() { echo ${input}; }
 ${scriptFile('lib/runbook/rainbond/helm-release.sh')}`;
+
+/** Only a plan with an external database can have a moved console. */
+function takeOverConsole({ plan, rainbond }: RainbondTarget): string {
+  if (!rainbond.console || plan.database.kind !== 'external') return '';
+  const parameters = { moved_label: movedConsoleLabel, planned_tag: installVersionOf(rainbond) };
+  return `${scriptFile('lib/runbook/rainbond/console-move/take-over.sh', parameters)}
+[ -z "$operator_was" ] || take_over_console || { operator_stays; exit 1; }
+`;
+}
 
 /**
  * Installs the CRDs and the chart. Values are passed in a root-only file on tmpfs, never as arguments. Handles a
@@ -66,7 +76,7 @@ ${render.ready}
 ${waitFor}
 ${labelGateways}${stopOperatorScript(operatorReplicas(target.plan))}
 operator_stops
-${prefilledCluster(target, chart.path, render.path)}echo 'Installing the Helm chart'
+${takeOverConsole(target)}${prefilledCluster(target, chart.path, render.path)}echo 'Installing the Helm chart'
 "$helm" upgrade --install ${release} ${quote(chart.path)} --namespace ${namespace} --values ${valuesPath} --post-renderer ${render.path} --skip-crds --history-max 5 --timeout 15m || {
   operator_stays
   exit 1
