@@ -221,6 +221,18 @@ const cases: Record<ProblemKind, [Case, ...Case[]]> = {
       { plan: olderRainbond, bundle: goldenBundle(), also: upgradeInRainbond },
     ],
   ],
+  'console-unmanaged': [
+    [
+      'a moved console',
+      'rainbond-settings',
+      {
+        plan: samplePlan((plan) => {
+          withRainbond(plan);
+          Object.assign(plan.rainbond, { console: false });
+        }),
+      },
+    ],
+  ],
   'kubernetes-support': [
     [
       'an old release',

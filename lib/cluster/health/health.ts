@@ -11,6 +11,7 @@ import { withMaintenance } from './maintenance';
 import { type NextFailure, nextFailures } from './next-failure';
 import { availability, type Findings, type Problem, problemKinds } from './problem';
 import { protectionProblems } from './protection';
+import { unmanagedConsoleProblems } from './unmanaged-console';
 import { kubernetesSupportProblems, rainbondReleaseProblems } from './versions';
 
 /**
@@ -60,6 +61,7 @@ export function healthOf({ view, upkeep = [], now, ...cluster }: Input): Health 
     certificateProblems(cluster, view, now),
     entryCertificateProblems(cluster, view, now),
     rainbondReleaseProblems(cluster, view),
+    unmanagedConsoleProblems(cluster, view),
     kubernetesSupportProblems(cluster, view, now),
     etcdSpaceProblems(cluster, view),
   ];

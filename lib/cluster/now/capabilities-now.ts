@@ -5,7 +5,7 @@ import type { CapabilityStatus } from '../view';
 import { withDependencies } from './dependents';
 import { applicationEntry } from './entry';
 import { etcdQuorum, kubernetesApi, scheduling } from './kubernetes';
-import { builds, database, rainbondConsole, registry } from './rainbond';
+import { builds, database, hasUnmanagedConsole, rainbondConsole, registry } from './rainbond';
 import type { ObservedCluster, StatusEvaluator } from './say';
 import { storageIo } from './storage';
 
@@ -28,5 +28,6 @@ const judges: Partial<Record<CapabilityId, StatusEvaluator>> = {
 export function evaluateCapabilities(seen: ObservedCluster): CapabilityStatus[] {
   const model = installedModel(seen.plan);
   const own = servedCapabilities(model).flatMap((id) => judges[id]?.(seen) ?? []);
+  if (hasUnmanagedConsole(seen.plan, seen.readings.rainbond.value)) own.push(rainbondConsole(seen));
   return withDependencies(model, own);
 }

@@ -1,4 +1,6 @@
+import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import { status } from '@/lib/modules/lists/status';
+import type { Plan } from '@/lib/plan/schema';
 import { current } from '../reading';
 import { componentOf, ofComponent } from './of-service';
 import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './say';
@@ -24,6 +26,10 @@ const ofModule =
 
 export const registry = ofModule('registry');
 export const database = ofModule('database');
+
+/** Whether the cluster has a Rainbond console that the plan lacks, as after a move from Docker. */
+export const hasUnmanagedConsole = ({ rainbond }: Plan, state: RainbondState | null): boolean =>
+  rainbond.kind !== 'none' && !rainbond.console && Boolean(state && componentOf(state, 'rbd-app-ui'));
 
 /** The Rainbond console needs both ready pods and an open port at the application entry. */
 export const rainbondConsole: StatusEvaluator = (known) => {
