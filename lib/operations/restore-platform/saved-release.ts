@@ -26,7 +26,13 @@ export function selfUpgradedRelease(objects: SavedObject[]): string | undefined 
   return newest && !(installed && isAtLeast(installed, newest)) ? newest : undefined;
 }
 
-/** A backup's plan with the release that its databases need. Damaged objects are reported by the review, where another backup can be chosen. */
+/** Whether the backup has a Rainbond console that the plan lacks, as after a move from Docker. */
+export const lacksSavedConsole = ({ rainbond }: Plan, objects: SavedObject[]): boolean =>
+  rainbond.kind !== 'none' &&
+  !rainbond.console &&
+  objects.some(({ kind, metadata }) => kind === 'RbdComponent' && metadata.name === 'rbd-app-ui');
+
+/** A backup's plan with the release and the console that the cluster ran. Damaged objects are reported by the review, where another backup can be chosen. */
 export async function withSavedRelease(
   plan: Plan,
   repository: Repository,
@@ -36,5 +42,8 @@ export async function withSavedRelease(
     isFailure(error, 'backup-damaged') ? [] : Promise.reject(error),
   );
   const release = selfUpgradedRelease(objects);
-  return release ? withRelease(plan, release) : plan;
+  const saved = structuredClone(plan);
+  // A moved console has one replica, which suits every release and storage.
+  if (lacksSavedConsole(plan, objects)) Object.assign(saved.rainbond, { console: true, consoleReplicas: 1 });
+  return release ? withRelease(saved, release) : saved;
 }

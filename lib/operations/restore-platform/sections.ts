@@ -9,6 +9,7 @@ import { originOf } from '../snapshots/origin';
 import { nameOf } from '../volumes/steps';
 import { type Demand, exceedsCapacity } from './capacity';
 import type { RestoredClaim, Source } from './claims';
+import { lacksSavedConsole } from './saved-release';
 
 const summaryOf = ({ storageClassName, accessModes, resources }: Partial<ClaimSpec>) =>
   [storageClassName, ...(accessModes ?? []), resources?.requests.storage].filter(Boolean).join(', ');
@@ -84,6 +85,7 @@ export function restoreSections(
         { text: 'note.origin', values: { origin: originOf(backup) } },
         production ? { text: 'note.rehearsal', values: { production } } : { text: 'note.old' },
         ...(address && !production ? [{ text: 'note.dns', values: { address } }] : []),
+        ...(lacksSavedConsole(plan, objects) ? [{ text: 'note.console' }] : []),
         { text: 'note.keys' },
         ...(names.length > 0 ? [{ text: 'note.requests', values: { names } }] : []),
         ...(plan.database.kind === 'external' ? [{ text: 'note.database' }] : []),
