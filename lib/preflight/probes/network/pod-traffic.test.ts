@@ -141,4 +141,12 @@ describe.runIf(canFilter)('between network namespaces', { timeout: 120_000 }, ()
     expect(outcomes['port.pair']?.filter(({ state }) => state === 'finding')).toEqual([]);
     expect(a.must('ss -Hlnu')).toContain(':8472');
   });
+
+  test('reports dropped VXLAN from a new host that the firewall doesn’t allow yet', async () => {
+    const { a, probe } = await network(`ip saddr 10.0.0.12 udp dport 8472 ${vxlanFrames}`);
+    loadFirewall(a, planWith({}, 1));
+    expect((await probe({ plan: planWith(), cluster: true }))['net.pods']).toMatchObject(
+      onBoth({ state: 'finding', values: { state: 'dropped' } }),
+    );
+  });
 });

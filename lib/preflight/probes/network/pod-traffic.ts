@@ -121,8 +121,8 @@ export async function probePodTraffic(
       .filter(({ index }) => peers.has(index) && reached(readings, from.index, index))
       .map((to) => ({ from, to }));
   });
-  // Only an installed host can open a tunnel to a new one. With the same port at both ends, its firewall sees the
-  // returning packets as replies.
+  // Only an installed host can open a tunnel to a new one. With known source ports, the prober can make its firewall
+  // accept the returning packets as replies.
   const pairs = reachable.filter(({ from, to }) => !isPendingFirewallAllowlist(readings, from.index, to.index));
   const sourcePort = ends.some((from) => ends.some((to) => isPendingFirewallAllowlist(readings, from.index, to.index)))
     ? 'fixed'

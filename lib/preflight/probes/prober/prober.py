@@ -868,6 +868,8 @@ CLONE_NEWNET = 0x40000000
 # The namespace has no name, so it and the tunnel exist only while these sockets are open.
 tunnel = SimpleNamespace(sockets=[], clients={})
 tunnel_port = 17946
+# The smallest range that the kernel accepts. Older kernels use only the first port, and newer ones use both.
+fixed_source_ports = (17946, 17947)
 # Several full-size segments, even with jumbo frames.
 tunnel_bytes = 20000
 
@@ -904,6 +906,16 @@ def mac_of(pod):
     return '02:00:' + ':'.join(f'{byte:02x}' for byte in socket.inet_aton(pod))
 
 
+def expect_replies(local, port, addresses):
+    """Sends an empty datagram to the peers' source ports, so that this host's firewall treats their packets as replies."""
+    # A raw socket, because the tunnel has bound the port.
+    with socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_UDP) as raw:
+        raw.bind((local, 0))
+        for address in addresses:
+            for source_port in fixed_source_ports:
+                raw.sendto(struct.pack('!4H', port, source_port, 8, 0), (address, 0))
+
+
 def open_tunnel(nic, local, pod, port, vni, source_port, offload, *peers):
     """Like flannel's interface, but inside a namespace; its UDP socket stays on the host. Each peer is `ADDRESS,POD`."""
     close_tunnel()
@@ -936,9 +948,11 @@ def open_tunnel(nic, local, pod, port, vni, source_port, offload, *peers):
     try:
         in_thread(create)
         link = f'link add {name} address {mac_of(pod)} netns /proc/{os.getpid()}/fd/{namespace[0]}'
-        source = f'srcport {port} {int(port) + 1}' if source_port == 'fixed' else ''
+        source = 'srcport {} {}'.format(*fixed_source_ports) if source_port == 'fixed' else ''
         batch('ip', [f'{link} type vxlan id {vni} dev {nic} local {local} dstport {port} nolearning {source}'])
         in_thread(configure)
+        if source_port == 'fixed':
+            expect_replies(local, int(port), [address for address, _ in peers])
         tell('pods-ready')
     except OSError as error:
         close_tunnel()
