@@ -145,8 +145,9 @@ describe.runIf(canFilter)('between network namespaces', { timeout: 120_000 }, ()
   test('reports dropped VXLAN from a new host that the firewall doesn’t allow yet', async () => {
     const { a, probe } = await network(`ip saddr 10.0.0.12 udp dport 8472 ${vxlanFrames}`);
     loadFirewall(a, planWith({}, 1));
-    expect((await probe({ plan: planWith(), cluster: true }))['net.pods']).toMatchObject(
-      onBoth({ state: 'finding', values: { state: 'dropped' } }),
-    );
+    expect(await probe({ plan: planWith(), cluster: true })).toMatchObject({
+      'net.pods': onBoth({ state: 'finding', values: { state: 'dropped' } }),
+      'port.pair': [{ state: 'not-run', values: { what: 'host-firewall' } }, { state: 'passed' }],
+    });
   });
 });

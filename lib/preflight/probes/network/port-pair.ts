@@ -1,4 +1,4 @@
-import { finding, type Outcome, passed } from '../../check';
+import { finding, notRun, type Outcome, passed } from '../../check';
 import type { PortState } from './measured';
 import { portsBetween } from './pairs';
 import {
@@ -85,6 +85,11 @@ export function evaluatePortReachability(readings: Readings): Outcome[] {
       );
     }
     const untried = all.filter(({ state }) => state === 'untried');
+    if (
+      all.length > 0 &&
+      all.every(({ state, from }) => state === 'held' && isPendingFirewallAllowlist(readings, from, target))
+    )
+      return notRun('unsupported', { what: 'host-firewall', firewall: 'slipway-firewall', host: host.name });
     if (untried.length > 0 || tried.length === 0) {
       const [why = 'ssh.reach'] = untried.flatMap((one) => one.why ?? []);
       return dependsOn(readings, why, [...new Set(untried.map(({ from }) => from))]);
