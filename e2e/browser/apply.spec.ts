@@ -2,8 +2,8 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import { testHost } from '../../lib/hosts/testing';
+import { freePort } from '../../lib/hosts/testing/free-port';
 import { existingPlan, oneNodeCluster, startForApply } from '../testing/apply';
-import { freePort } from '../testing/console';
 
 /**
  * Tests `slipway apply` against a real Slipway server, stopping before the install. apply.lab.spec.ts covers installs.

@@ -1,5 +1,6 @@
 import { type Browser, expect, type Page, test } from '@playwright/test';
-import { freePort, type RunningConsole, startConsole } from '../testing/console';
+import { freePort } from '../../lib/hosts/testing/free-port';
+import { type RunningConsole, startConsole } from '../testing/console';
 import { createOwner, owner, stubSourceSpeedTest } from '../testing/journey';
 import { createAxeBuilder, screenshotVariants } from '../testing/looks';
 import { client, startOidcServer } from '../testing/oidc-server';

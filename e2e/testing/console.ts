@@ -1,6 +1,4 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { randomInt } from 'node:crypto';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
@@ -9,6 +7,7 @@ import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { Client } from 'pg';
 import { Agent, fetch } from 'undici';
+import { freePort } from '@/lib/hosts/testing/free-port';
 import { openCluster } from '@/lib/store/postgres/cluster';
 import { findDataDirectory } from '@/lib/store/postgres/data-directory';
 import { readDatabasePointer } from '@/lib/store/postgres/database-place';
@@ -32,25 +31,6 @@ export type RunningConsole = {
    */
   stop: (page?: Page) => Promise<void>;
 };
-
-/**
- * Picks a port below the ephemeral range: any connection could take an ephemeral port before the server listens or
- * while it restarts. Each of the two test workers has its own range.
- */
-export async function freePort(): Promise<number> {
-  const first = 20_000 + 5000 * (Number(process.env.TEST_PARALLEL_INDEX ?? 0) % 2);
-  for (;;) {
-    const port = randomInt(first, first + 5000);
-    const server = createServer().listen(port, '127.0.0.1');
-    const error = await once(server, 'listening').then(
-      () => null,
-      (cause: NodeJS.ErrnoException) => cause,
-    );
-    await new Promise((resolve) => server.close(resolve));
-    if (!error) return port;
-    if (error.code !== 'EADDRINUSE') throw error;
-  }
-}
 
 /** The arguments that `./slipway start` passes to Node.js. */
 export function serverArguments(): string[] {

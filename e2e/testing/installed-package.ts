@@ -4,7 +4,7 @@ import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
-import { freePort } from './console';
+import { freePort } from '@/lib/hosts/testing/free-port';
 
 const checkout = path.resolve('.');
 /** UID and GID of the `nobody` user. */

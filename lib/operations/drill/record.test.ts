@@ -2,20 +2,21 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
+import { freePort } from '@/lib/hosts/testing/free-port';
 import { type ScriptParameters, scriptFile } from '@/lib/text/script-file';
 import { measurementSchema } from './measurement';
 import { predictionLines } from './urls';
 
 async function serve(answer: RequestListener) {
-  const server = createServer(answer).listen(0, '127.0.0.1');
+  const port = await freePort();
+  const server = createServer(answer).listen(port, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => void server.close().closeAllConnections());
-  return { server, port: (server.address() as AddressInfo).port };
+  return { server, port };
 }
 
 /** Mocks kubectl: lists the keys that the API server stored, and reports the test application as ready. */

@@ -1,11 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { connect, createServer } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { condaProgram } from '@/bin/linters';
+import { freePort } from '@/lib/hosts/testing/free-port';
 
 /** Returns conda-forge's build of the pinned restic version. */
 export const realRestic = (): Promise<string> =>
@@ -33,14 +34,6 @@ export type TargetServer = {
   /** Stops the server and deletes its data. */
   close(): Promise<void>;
 };
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as { port: number };
-  await once(server.close(), 'close');
-  return port;
-}
 
 const listens = (port: number) =>
   new Promise<boolean>((resolve) => {

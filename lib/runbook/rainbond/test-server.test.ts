@@ -1,10 +1,11 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, connect, createServer } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { freePort } from '@/lib/hosts/testing/free-port';
 import { type Architecture, architectures } from './elf';
 import { notEmptyCode, testServer } from './test-server';
 
@@ -19,10 +20,7 @@ function launcherOf(architecture: Architecture): string | null {
 
 /** @param content paths to create in the server's working directory; folders end with a slash */
 async function launch(architecture: Architecture, content: string[]) {
-  const taken = createServer().listen(0, '127.0.0.1');
-  await once(taken, 'listening');
-  const { port } = taken.address() as AddressInfo;
-  await once(taken.close(), 'close');
+  const port = await freePort();
   const cwd = mkdtempSync(path.join(tmpdir(), 'slipway-server-'));
   for (const name of content)
     if (name.endsWith('/')) mkdirSync(path.join(cwd, name));

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { freePort } from '@/lib/hosts/testing/free-port';
 import { checkRoute } from '@/lib/plan/rainbond/gateway';
 import { scriptFile } from '@/lib/text/script-file';
 
@@ -14,12 +15,8 @@ const server = createServer(({ url = '', headers }, response) => {
 });
 const ports: number[] = [];
 beforeAll(async () => {
-  const closed = createServer();
-  for (const each of [server, closed]) {
-    await once(each.listen(0, '127.0.0.1'), 'listening');
-    ports.push((each.address() as AddressInfo).port);
-  }
-  closed.close();
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  ports.push((server.address() as AddressInfo).port, await freePort());
 });
 afterAll(() => {
   server.closeAllConnections();

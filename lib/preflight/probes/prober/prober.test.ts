@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { createServer } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
+import { freePort } from '@/lib/hosts/testing/free-port';
 import { pythonMissingExitCode } from '@/lib/text/script-file';
 import { proberScript } from './prober';
 
@@ -40,23 +41,8 @@ function prober(index: number, lifeSeconds = 20) {
   };
 }
 
-/** Three ports that are free at this moment. */
-async function freePorts(): Promise<[number, number, number]> {
-  const servers = await Promise.all(
-    [0, 1, 2].map(
-      () =>
-        new Promise<ReturnType<typeof createServer>>((resolve) => {
-          const server = createServer().listen(0, '127.0.0.1', () => resolve(server));
-        }),
-    ),
-  );
-  const ports = servers.map((server) => (server.address() as { port: number }).port);
-  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
-  return ports as [number, number, number];
-}
-
 test('probes ports, detects unexpected responders and compares clocks', async () => {
-  const [open, closed, foreign] = await freePorts();
+  const [open, closed, foreign] = [await freePort(), await freePort(), await freePort()];
   const stranger = createServer((socket) => {
     socket.on('error', () => {});
     socket.end('SSH-2.0-x\r\n');

@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { HostConnection } from '@/lib/hosts/connection';
 import { pause } from '@/lib/hosts/pause';
 import type { ScriptOptions } from '@/lib/hosts/remote-script';
+import { freePort } from '@/lib/hosts/testing/free-port';
 import { samplePlan } from '@/lib/plan/samples';
 import type { PlanHost } from '@/lib/plan/schema';
 import { Probers } from './probers';
@@ -44,11 +45,6 @@ async function mutePort(): Promise<number> {
   servers.push(server);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return (server.address() as { port: number }).port;
-}
-async function freePort(): Promise<number> {
-  const port = await mutePort();
-  await new Promise((resolve) => servers.pop()?.close(resolve));
-  return port;
 }
 
 test('probes share one prober per host, and each receives its interface list', async () => {
