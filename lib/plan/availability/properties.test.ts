@@ -96,7 +96,7 @@ test('additional failures never improve availability', () => {
       const [before, after] = [ranks(plan, some), ranks(plan, all)];
       for (const [index, rank] of before.entries()) expect(after[index]).toBeGreaterThanOrEqual(rank);
     }),
-    { numRuns: 400 },
+    { seed: 1, numRuns: 400 },
   );
 });
 
@@ -113,6 +113,7 @@ test('destroying a host never has less impact than powering it off', () => {
         for (const [index, rank] of off.entries()) expect(lost[index]).toBeGreaterThanOrEqual(rank);
       },
     ),
+    { seed: 1 },
   );
 });
 
@@ -154,7 +155,7 @@ test('minimal failure sets match an exhaustive search', () => {
         expect(sets.hosts.reduce((sum, set) => sum + countOf(set), 0)).toBe(concrete.length);
       }
     }),
-    { numRuns: 300 },
+    { seed: 1, numRuns: 300 },
   );
 }, 60_000);
 
@@ -177,7 +178,7 @@ test('each minimal failure set causes an outage, and none of its subsets does', 
         }
       }
     }),
-    { numRuns: 150 },
+    { seed: 1, numRuns: 150 },
   );
 }, 60_000);
 
@@ -206,6 +207,7 @@ test('failing pairs and single points of failure match an exhaustive search', ()
       expect(found.one.points.map(({ host }) => host)).toEqual(ids.filter((id) => !survived([id])));
       expect(found.two).toEqual({ survived: pairs.filter(survived).length, of: pairs.length });
     }),
+    { seed: 1 },
   );
 });
 
@@ -226,5 +228,6 @@ test('an odd number of control planes needs two more to tolerate another failure
       expect(smallestOf(count + 1)).toBe(smallestOf(count));
       expect(smallestOf(count + 2)).toBe(smallestOf(count) + 1);
     }),
+    { seed: 1 },
   );
 });

@@ -83,7 +83,7 @@ test('any valid plan round-trips through YAML', () => {
       expect(imported.errors).toEqual([]);
       expect(imported.plan).toEqual(plan);
     }),
-    { numRuns: 60 },
+    { seed: 1, numRuns: 60 },
   );
 });
 
