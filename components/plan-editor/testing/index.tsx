@@ -15,6 +15,8 @@ import { PlanEditor } from '../plan-editor';
 /** Mounts the editor. `saved` waits for the autosave and returns the plan that the server would have received. */
 export function openEditor(plan: Plan, appearance?: Appearance): { saved: () => Promise<Plan> } {
   let stored = plan;
+  // The editor restores unsaved edits by plan ID, which would carry them into the next test.
+  route.planId = crypto.randomUUID();
   mount(
     <PlanEditor
       planId={route.planId}

@@ -17,8 +17,10 @@ beforeEach(() => {
   });
 });
 
-afterEach(() => {
+afterEach(async () => {
   cleanup();
+  // An import that is still pending would fail when the environment is torn down.
+  await vi.dynamicImportSettled();
   vi.restoreAllMocks();
   localStorage.clear();
   history.replaceState(null, '', '/');

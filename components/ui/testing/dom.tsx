@@ -3,7 +3,7 @@ import path from 'node:path';
 import createCache from '@emotion/cache';
 import { CacheProvider } from '@emotion/react';
 import { ThemeProvider } from '@mui/material/styles';
-import { cleanup, render, screen, within } from '@testing-library/react';
+import { act, cleanup, render, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { AppRouterContext, type AppRouterInstance } from 'next/dist/shared/lib/app-router-context.shared-runtime';
 import { PathParamsContext, SearchParamsContext } from 'next/dist/shared/lib/hooks-client-context.shared-runtime';
@@ -94,6 +94,8 @@ export async function fill(field: HTMLElement, text: string): Promise<void> {
   await user.click(field);
   await user.keyboard('{Control>}a{/Control}');
   await user.paste(text);
+  // Otherwise the result depends on whether an earlier test has already loaded a lazy parser.
+  await act(vi.dynamicImportSettled);
 }
 
 export function query(selector: string): HTMLElement {
