@@ -38,6 +38,8 @@ export default defineConfig({
     testTimeout: 60_000,
     // The first file to need a database waits for its start.
     hookTimeout: 60_000,
+    // The default of 1 s is too short for a database or socket on a busy machine.
+    expect: { poll: { timeout: 30_000 } },
     // Lab tests inject faults into their hosts and spend most of their time waiting.
     ...(onLab && { include: [`${testFolders}/*.lab.test.ts`], setupFiles: ['lab/test-worker.ts'], maxWorkers: 4 }),
     ...(!onLab && {

@@ -28,13 +28,12 @@ test('polling counts a wrong response body and a refused connection as failures'
   const server = createServer((_, response) => response.end(body));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
-  const polling = startPolling([
-    { name: 'console', url: `http://127.0.0.1:${port}/`, good: (text) => text.startsWith('console') },
-  ]);
-  await sleep(350);
+  const isConsole = vi.fn((text: string) => text.startsWith('console'));
+  const polling = startPolling([{ name: 'console', url: `http://127.0.0.1:${port}/`, good: isConsole }]);
+  await expect.poll(() => isConsole.mock.calls.flat()).toContain(body);
   body = 'default backend';
   const wrong = Date.now();
-  await sleep(350);
+  await expect.poll(() => isConsole.mock.calls.flat()).toContain(body);
   server.close();
   server.closeAllConnections();
   await sleep(350);

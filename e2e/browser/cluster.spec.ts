@@ -275,7 +275,7 @@ test('updates the page and records an event when the cluster changes', async () 
   await saveScreenshot(page, 'cluster-degraded-en-light');
   await expect(page.getByRole('list', { name: 'Recent events' })).toContainText('Rainbond console: down');
   fake.shut.delete(7070);
-  await expect(capability('rainbond-console')).toContainText('Up', { timeout: 20_000 });
+  await expect(capability('rainbond-console')).toContainText('Up');
 });
 
 test('warns while all replicas of a component run on one node', async () => {
@@ -357,7 +357,7 @@ test('the Rainbond uninstall page lists deleted and retained data, and requires 
   await page.getByRole('link', { name: /^Uninstall Rainbond/ }).click();
   await page.waitForURL(/\/cluster\/uninstall$/);
   const main = page.getByRole('main');
-  await expect(main.getByText('2 claims and their data')).toBeVisible({ timeout: 20_000 });
+  await expect(main.getByText('2 claims and their data')).toBeVisible();
   await expect(main).toContainText('rainbondclusters.rainbond.io, rbdcomponents.rainbond.io');
   await expect(main).not.toContainText('ciliumnodes.cilium.io');
   await expect(main).toContainText('Databases console, region at 198.51.100.50');
@@ -371,9 +371,9 @@ test('the Rainbond uninstall page lists deleted and retained data, and requires 
   await page.waitForURL(/hosts=yes$/);
   await expect(page.getByRole('treeitem', { name: /node-3/ })).toBeVisible();
   await screenshotVariants(page, 'uninstall', () =>
-    expect(page.getByRole('treeitem', { name: /node-3/ })).toBeVisible({ timeout: 20_000 }),
+    expect(page.getByRole('treeitem', { name: /node-3/ })).toBeVisible(),
   );
-  await expect(main.getByText('2 claims and their data')).toBeVisible({ timeout: 20_000 });
+  await expect(main.getByText('2 claims and their data')).toBeVisible();
   await page.getByRole('button', { name: /^Uninstall Rainbond/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Uninstall Rainbond from prod-shanghai' });
   const act = dialog.getByRole('button', { name: 'Uninstall Rainbond from prod-shanghai' });
@@ -510,14 +510,14 @@ test('sorts, filters and paginates 2,000 applications', async () => {
 
 test('only the background watch remains after leaving the cluster page', async () => {
   await page.goto(`${running.url}/runs`);
-  await expect.poll(() => fake.api.watches(paths.pods), { timeout: 15_000 }).toBe(1);
+  await expect.poll(() => fake.api.watches(paths.pods)).toBe(1);
 });
 
 test('shows when the cluster became unreachable and marks its status as unknown', async () => {
   await open();
   await expect(capability('kubernetes-api')).toContainText('Up', { timeout: 40_000 });
   await openTab(page, 'Hosts');
-  await expect(page.locator('[data-node="node-1"]')).toContainText('64%', { timeout: 20_000 });
+  await expect(page.locator('[data-node="node-1"]')).toContainText('64%');
   await openTab(page, 'Overview');
   await expect(page.locator('[data-component="rbd-mq"]')).toBeVisible();
   await Promise.all(fake.hosts.map((host) => host.close()));

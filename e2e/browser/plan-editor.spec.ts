@@ -243,7 +243,7 @@ test('saves input typed just before navigation and shows it on the next page', a
   await waitForSave(page);
   await field('hosts.0.name').fill('last-word');
   await away('Preflight');
-  await expect(page.getByRole('rowheader', { name: /^last-word/ })).toBeVisible({ timeout: 15_000 });
+  await expect(page.getByRole('rowheader', { name: /^last-word/ })).toBeVisible();
   await back();
   await expect(field('hosts.0.name')).toHaveValue('last-word');
   expect((await stored()).hosts[0]?.name).toBe('last-word');

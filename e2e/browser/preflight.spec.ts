@@ -82,8 +82,8 @@ test('stopping preflight marks the remaining checks as not run', async () => {
   await open();
   await button('Check 3 hosts').click();
   // The unresponsive host keeps preflight running.
-  await expect(button('Stop')).toBeEnabled({ timeout: 20_000 });
-  await expect.poll(() => taken.size, { timeout: 20_000 }).toBeGreaterThan(0);
+  await expect(button('Stop')).toBeEnabled();
+  await expect.poll(() => taken.size).toBeGreaterThan(0);
   await button('Stop').click();
   await finished();
   await expect(page.getByText('Stopped', { exact: true })).toBeVisible();
@@ -98,7 +98,7 @@ test('unreachable hosts block the install, and their checks are skipped with a r
   test.setTimeout(150_000);
   await open();
   await button('Check again').first().click();
-  await expect(button('Stop')).toBeVisible({ timeout: 20_000 });
+  await expect(button('Stop')).toBeVisible();
   await finished();
   const found = await report();
   expect(found.state).toBe('finished');
@@ -245,7 +245,7 @@ test('rerunning preflight shows hosts that were renamed after the page loaded', 
   await waitForSave(other);
   await other.close();
   await button('Check again').first().click();
-  await expect(rows('renamed')).toBeVisible({ timeout: 20_000 });
+  await expect(rows('renamed')).toBeVisible();
   await expect(rows('node-3')).toHaveCount(0);
   // An earlier test covers the SSH timeout.
   closeSilentHost();

@@ -46,7 +46,7 @@ test('adds, reorders and removes jump hosts using only the keyboard', async () =
 
 test('names the host that lacks a credential when a jump host is used', async () => {
   await page.getByRole('button', { name: /^Check (\d+ )?hosts?$/ }).click();
-  await expect(page.getByText(/node-1.*no credential is selected/).first()).toBeVisible({ timeout: 15_000 });
+  await expect(page.getByText(/node-1.*no credential is selected/).first()).toBeVisible();
 });
 
 test('imports hosts from an SSH config, skips the jump host and lists missing credentials', async () => {
@@ -111,7 +111,7 @@ test('a scan rejects an oversized range and can be stopped', async () => {
 
 test('previews a known_hosts file and accepts only keys for hosts in a plan', async () => {
   // The save status is hidden at this viewport width.
-  await expect(page.getByText(/^Saved .* · revision \d+$/)).toHaveCount(1, { timeout: 15_000 });
+  await expect(page.getByText(/^Saved .* · revision \d+$/)).toHaveCount(1);
   const blob = (letter: string) =>
     Buffer.concat([
       Buffer.from([0, 0, 0, 11]),

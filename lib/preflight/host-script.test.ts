@@ -86,11 +86,11 @@ test.each([
 test('kills a hung check and its children at its deadline while other checks continue', async () => {
   const [behind, before] = [longSleep(), longSleep()];
   const { of, answers } = await inBash([
-    part(`echo some; ${behind} & ${before}`, { deadlineSeconds: 1 }),
+    part(`echo some; ${behind} & ${before}`, { deadlineSeconds: 5 }),
     ...Array.from({ length: 20 }, (_, index) => part(`echo ${index}`)),
   ]);
   expect(of(0)).toMatchObject({ stdout: 'some\n', late: true });
-  expect(of(0).tookMs).toBeGreaterThanOrEqual(1000);
+  expect(of(0).tookMs).toBeGreaterThanOrEqual(5000);
   for (let index = 0; index < 20; index++) expect(of(index + 1).stdout).toBe(`${index}\n`);
   // The hung check must not delay the other checks.
   const places = answers.map((answer) => (answer.kind === 'done' ? answer.index : null));

@@ -277,7 +277,8 @@ describe('preflight stream', () => {
       { check: 'swap.off', host: 'a', state: 'passed', values: {}, at: 1, tookMs: 1 },
     ];
     await writeReport({ ...report, version: 2, results });
-    await expect.poll(() => views.length).toBe(2);
+    // After 5 s, the server would reread the report even without a notification.
+    await expect.poll(() => views.length, { timeout: 4_000 }).toBe(2);
     expect(views[1]).toMatchObject({ kind: 'changes', changes: { from: 1, head: { version: 2 }, results } });
   });
 

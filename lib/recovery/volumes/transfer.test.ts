@@ -201,13 +201,15 @@ describe.each(['s3', 'sftp'] as const)('with %s as the target', { timeout: 180_0
 
   /** Kills the server while restic on the host has its lock. */
   async function interrupt(patient: boolean) {
-    bash('rm -f go');
-    const wait = `bash -c 'until [ -e go ]; do sleep 0.1; done; date +%N'`;
+    bash('rm -f go waiting');
+    const wait = `bash -c 'touch waiting; until [ -e go ]; do sleep 0.1; done; date +%N'`;
     const saving = host({ ...remote, patient }).save(
       `host_restic backup --stdin-from-command -- ${wait}; save_folder data a/deep idle`,
     );
     saving.catch(() => {});
-    await vi.waitFor(() => expect(locks()).toMatch(/^\w{64}\n$/), patiently);
+    // The lock file appears on the server before its upload is complete.
+    await vi.waitUntil(() => existsSync(`${home}/waiting`), patiently);
+    expect(locks()).toMatch(/^\w{64}\n$/);
     await server.kill();
     bash('touch go');
     return { saving };
