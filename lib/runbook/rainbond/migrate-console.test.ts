@@ -205,6 +205,7 @@ describe('on a host with Docker and a cluster', { timeout: 300_000 }, () => {
     expect([read('docker/running'), read('docker/restart')]).toEqual(['false', 'no']);
     const component = read('cluster/component.yaml');
     expect(component).toContain('image: "registry.example/goodrain/rainbond:v5.17.3-release-allinone"');
+    expect(component).toContain('slipway.io/console-move-begin: started');
     expect(component).toContain(String.raw`value: "lab's \"$pw\"\\"`);
     expect(JSON.parse(read('cluster/patch.json'))).toMatchObject({
       spec: { uiDatabase: { host: '10.0.0.51', password: 'lab\'s "$pw"\\' } },

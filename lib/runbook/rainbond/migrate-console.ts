@@ -62,6 +62,7 @@ metadata:
   name: ${component}
   namespace: ${namespace}
   labels: {belongTo: rainbond-operator, creator: Rainbond, name: ${component}, port: ${JSON.stringify(String(port))}, ${movedConsoleLabel}: "true"}
+  annotations: {slipway.io/console-move-begin: started}
 spec:
   replicas: 1
   priorityComponent: false

@@ -11,15 +11,20 @@ test.each([
   ['rainbond:latest', 0, true],
   ['rainbond:v6.10.0-release', 1, false],
   ['rainbond:v6.9.4-release@sha256:0a', 1, false],
-  ['', 0, false],
+  ['rainbond:v6.9.3-release started moved', 0, true],
+  ['rainbond:v6.9.3-release started ', 1, false],
+  ['  ', 0, false],
   ['unreadable', 1, false],
-])('for the moved image "%s" and a 6.9.3 plan, exits with %i and takes over: %s', (image, status, taken) => {
+])('for the image and move state "%s" and a 6.9.3 plan, exits with %i and takes over: %s', (image, status, taken) => {
   const script = `set -Eeuo pipefail
 kubectl() { if [ "$3" = get ]; then [ "$0" != unreadable ] && echo "$0"; else echo "$*"; fi; }
 ${scriptFile('lib/runbook/rainbond/console-move/take-over.sh', { moved_label: 'moved', planned_tag: 'v6.9.3-release' })}
 take_over_console || exit 1`;
   const result = spawnSync('bash', ['-c', script, image], { encoding: 'utf8' });
-  expect(result).toMatchObject({ status, stdout: taken ? expect.stringMatching(/delete .* --cascade=orphan/) : '' });
+  expect(result).toMatchObject({
+    status,
+    stdout: taken ? expect.stringMatching(/ moved-\n.*delete .* --cascade=orphan/) : '',
+  });
 });
 
 test('an install takes over a moved console only if the plan has a console', () => {
