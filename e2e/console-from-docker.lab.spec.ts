@@ -17,6 +17,7 @@ import {
 } from './testing/journey';
 import { lab } from './testing/lab';
 import { planApi } from './testing/plan-api';
+import { acceptAllRisks } from './testing/preflight';
 import { bundleWithRainbond, choose, mysql, realRainbond, waitForRainbondInstall } from './testing/rainbond';
 
 /** node1 is a Rainbond cluster without a console. node2 isn't a node: it runs MySQL, and the console in Docker. */
@@ -158,6 +159,9 @@ test('an install takes over a moved console with its accounts, files and signing
     document.hosts = document.hosts.slice(0, 1);
     Object.assign(document.rainbond, { console: true, consoleReplicas: 1 });
   });
+  // The console adds CPU requests, so the earlier acceptance no longer matches.
+  await acceptAllRisks(page, 'The lab lowers the CPU requests');
+  await page.goto(plan);
   await review(page);
   await install(page);
   await waitForRainbondInstall(page, 20);
