@@ -29,7 +29,6 @@ const allowed = {
   '5.17': new Set([
     ...common,
     'useK3sContainerd',
-    'Component.rbd_app_ui.env.DISABLE_DEFAULT_APP_MARKET',
     'operator.image.name',
     'operator.image.tag',
     'Cluster.enableHA',
@@ -156,17 +155,6 @@ describe('operator telemetry', () => {
 });
 
 describe('Rainbond 5.17', () => {
-  test('disables the app store offline, with a map of variables', () => {
-    const valuesOf = (change: Partial<Plan>) =>
-      at(
-        chartValues(targetOf(planWith({ rainbond: rainbondSchema.parse({ kind: '5.17' }), ...change }))),
-        'Component',
-        'rbd_app_ui',
-      );
-    expect(valuesOf({})).toEqual({ enable: true, env: { DISABLE_DEFAULT_APP_MARKET: 'true' } });
-    expect(valuesOf({ artifacts: { kind: 'online', mirror: '' } })).toEqual({ enable: true });
-  });
-
   test('enableHA requires an external database and etcd, and shared storage', () => {
     for (const { title, target } of targets['5.17']) {
       const { plan, rainbond } = target;

@@ -4,7 +4,7 @@ import { missingForHa } from '@/lib/plan/rainbond/rainbond-ha';
 import type { Document } from '@/lib/runbook/overridden-file';
 import { etcdEndpoints, etcdSecretName, needsEtcdSecret } from '@/lib/runbook/rainbond/etcd';
 import type { RainbondTarget } from '@/lib/runbook/rainbond/target';
-import { consoleOf, databasesOf, imageHubOf, operatorVariables, placesOf } from '@/lib/runbook/rainbond/values-common';
+import { databasesOf, imageHubOf, operatorVariables, placesOf } from '@/lib/runbook/rainbond/values-common';
 import type { RainbondSteps } from '../../module';
 
 /** The containerd socket folder on RKE2 and K3s. The chart mounts it if `useK3sContainerd` is set. */
@@ -20,9 +20,6 @@ function values(target: RainbondTarget): Document {
   const endpoints = etcdEndpoints(target);
   // Without a Secret, the operator configures the components for plain HTTP.
   const secretName = needsEtcdSecret(target) ? etcdSecretName : '';
-  const { enable, env } = consoleOf(target);
-  // Unlike the 6.x chart, this one takes the console's variables as a map.
-  const variables = env && Object.fromEntries(env.map(({ name, value }) => [name, value]));
   return {
     useK3sContainerd: target.containerdRuntimePath.includes(k3sFolder),
     operator: {
@@ -41,7 +38,7 @@ function values(target: RainbondTarget): Document {
       ...databasesOf(target),
       ...placesOf(target),
     },
-    Component: { rbd_app_ui: { enable, ...(variables && { env: variables }) } },
+    Component: { rbd_app_ui: { enable: rainbond.console } },
   };
 }
 
