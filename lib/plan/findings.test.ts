@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { blocking, findingsOf, newClusterRuleIds } from '@/lib/plan/findings';
+import { blocking, findingsOf, newClusterRuleIds, sorted } from '@/lib/plan/findings';
 import { newPlan } from '@/lib/plan/new-plan';
 import { planRules } from '@/lib/plan/rules/registry';
 import { sampleBundle, sampleFactsOf, samplePlan, withRainbond } from '@/lib/plan/samples';
@@ -81,4 +81,14 @@ describe('existing clusters', () => {
     expect(found(samplePlan(change))).toEqual(expect.arrayContaining(['plan.etcd.odd', 'plan.cidr.overlap']));
     expect(found(clusterPlan(change)).filter((id) => id !== 'plan.unsupported')).toEqual([]);
   });
+});
+
+test('sorts a finding that must be fixed before the risks of earlier editor steps', () => {
+  const base = { hosts: [], values: {} };
+  const findings = sorted([
+    { ...base, id: 'cpu.governor', severity: 'warn', section: 'hosts' },
+    { ...base, id: 'cpu.min', severity: 'block', risk: true, section: 'hosts' },
+    { ...base, id: 'nfs.squash', severity: 'block', section: 'storage' },
+  ]);
+  expect(findings.map(({ id }) => id)).toEqual(['nfs.squash', 'cpu.min', 'cpu.governor']);
 });

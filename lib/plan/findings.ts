@@ -27,7 +27,7 @@ function withoutRefusedFix({ plan, installed, changes = [] }: RuleContext, findi
   return refused(changesOf(installed, fixed)) > refused(changes) ? rest : finding;
 }
 
-/** Stable sort by severity, then editor step. */
+/** Stable sort by severity, then editor step. Findings that must be fixed come before risks that can be accepted. */
 export function sorted(findings: Finding[]): Finding[] {
   return findings
     .map((finding, order) => ({ finding, order }))
@@ -40,8 +40,9 @@ export function blocking(findings: Finding[]): Finding[] {
   return findings.filter(({ severity }) => severity === 'block');
 }
 
-function rank({ severity, section }: Finding): number {
-  return severities.indexOf(severity) * planSections.length + planSections.indexOf(section);
+function rank({ severity, risk, section }: Finding): number {
+  const grade = severity === 'block' && !risk ? -1 : severities.indexOf(severity);
+  return grade * planSections.length + planSections.indexOf(section);
 }
 
 /**
