@@ -68,7 +68,9 @@ export async function runScenario(
     return { passed, failed: 1 };
   }
   if (scenario.partOf) return { passed, failed };
-  const real = takesRealRainbond.test(scenario.command.join()) && isPresent('real-rainbond', env);
+  const real =
+    scenario.needs?.includes('real-rainbond-5') ||
+    (takesRealRainbond.test(scenario.command.join()) && isPresent('real-rainbond', env));
   recordPass(record, scenario.name, {
     date: new Date().toISOString().slice(0, 10),
     ...state,
