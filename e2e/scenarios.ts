@@ -457,7 +457,7 @@ export const scenarios: Scenario[] = [
     command: spec('rainbond-on-nfs'),
     env: withNfsClient,
     needs: ['nfs-provisioner'],
-    minutes: 35,
+    minutes: 25,
     golden: ['external-nfs'],
     paths: [...mixedCluster, 'lib/modules/storage/external-nfs/checks{.ts,/**}', 'lab/services/nfs'],
   },
