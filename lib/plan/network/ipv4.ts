@@ -5,7 +5,8 @@ import ipaddr from 'ipaddr.js';
  * interpret as octal.
  */
 export function parseIpv4(text: string): number | null {
-  if (!ipaddr.IPv4.isValidFourPartDecimal(text)) return null;
+  // ipaddr.js rejects text by throwing internally, which is slow for the empty fields and DNS names of a large plan.
+  if (!looksNumeric(text) || !ipaddr.IPv4.isValidFourPartDecimal(text)) return null;
   return ipaddr.IPv4.parse(text).octets.reduce((value, octet) => value * 256 + octet, 0);
 }
 
