@@ -29,6 +29,7 @@ import {
   tagImage,
   volumeListing,
 } from './recovery/platform';
+import { modificationTimes, planRehearsal } from './recovery/rehearsal';
 import { type Application, type Login, loginOf, requestThroughGateway, signIn } from './smoke/ready';
 import { planAddress } from './testing/journey';
 import { lab } from './testing/lab';
@@ -52,7 +53,7 @@ const kept = process.env.SLIPWAY_E2E_PLAN;
 const word = 'before-the-backup';
 
 type State = {
-  s3: S3Login;
+  s3: S3Login & Pick<TargetServer, 'folder'>;
   key: string;
   login: Login;
   shop: Pick<Application, 'alias' | 'host'>;
@@ -79,10 +80,10 @@ const planId = () => planAddress(platform.page).split('/').at(-1) ?? '';
 const printPlan = () =>
   console.log(`SLIPWAY_E2E_PLAN=${planAddress(platform.page)} SLIPWAY_DATA=${platform.running.dataDir}`);
 
-async function allOrders(): Promise<number[]> {
+async function allOrders(address = entry()): Promise<number[]> {
   let ids: number[] = [];
   await expect(async () => {
-    ids = await readOrders(entry(), state.orders);
+    ids = await readOrders(address, state.orders);
   }).toPass({ timeout: 300_000 });
   return ids;
 }
@@ -266,6 +267,47 @@ test('snapshots are retrieved from the target, and MySQL is restored into the ru
     const names = await (await signIn(entry(), state.login)).applications();
     expect([names.includes('orders'), names.includes('later')]).toEqual([true, false]);
   }).toPass({ timeout: 300_000 });
+});
+
+test('a rehearsal restores the applications on a spare host, and changes neither production nor its target', async () => {
+  const { page, facts } = platform;
+  test.skip(facts.hosts.length > 1, 'six hosts overload the test machine');
+  const production = planAddress(page);
+  const database = await findDatabase(facts);
+  const target = await modificationTimes(state.s3.folder);
+  const writes = await startWrites();
+  const [spare, name] = ['node3', `${planName}-rehearsal`];
+  const rehearsal = await planRehearsal(platform, state.key, spare);
+  await restorePlatform(rehearsal, undefined, state.backup, name);
+  await saveScreenshot(page, 'lab-recovery-rehearsed');
+  const copy = entryOf(rehearsal.facts);
+  expect(await allOrders(copy)).toEqual(expect.arrayContaining(state.committed));
+  expect(await volumeListing(rehearsal.facts)).toBe(state.files);
+
+  await addOrder(copy, state.orders, 1_000_000);
+  expect(await allOrders()).not.toContain(1_000_000);
+  const workloads = await kubectl('get deployments -o name');
+  await (await signIn(copy, state.login)).deploy('trial', { volume: false });
+  expect(await kubectl('get deployments -o name')).toBe(workloads);
+  const web = (await lab.kubectl(spare, `get deployments -l ${state.orders.web} -o name`)).trim();
+  const requestFromPod = (address: string) =>
+    lab.kubectl(spare, `exec ${web} -- busybox wget -qO- --header 'Host: ${state.orders.host}' http://${address}/`);
+  expect(await requestFromPod(copy)).toContain('Reference application');
+  await expect(requestFromPod(entry())).rejects.toThrow('No route to host');
+
+  await openBackups(page);
+  await expect(page.getByText('This cluster is a rehearsal').first()).toBeVisible();
+  await saveScreenshot(page, 'lab-recovery-rehearsal-tab');
+  await page.goto(`${planAddress(page)}/operations/reset`);
+  await startWithTypedName(page, 'Reset hosts…', name, `Delete cluster ${name}`);
+  await expectRunSuccess(page, page.getByText('The hosts are reset'));
+  expect(await lab.ssh(spare, 'ip rule show')).not.toContain('prohibit');
+  await lab.run('down', spare);
+
+  expect(await modificationTimes(state.s3.folder)).toEqual(target);
+  await writes.goesOn();
+  expect(await findDatabase(facts)).toEqual(database);
+  await page.goto(production);
 });
 
 // This backup test runs last, so that no other test has to wait for the host to restart.

@@ -229,11 +229,13 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'disaster-recovery',
-    about: 'backups under writes; volume and MySQL restores; a host and Slipway are deleted, and restored from S3',
+    about:
+      'backups under writes; volume and MySQL restores; a rehearsal; a host and Slipway are deleted, and restored from S3',
     command: spec('disaster-recovery'),
-    minutes: 12,
+    minutes: 19,
     golden: [
       'back-up-platform',
+      'rehearsal',
       'restore-built-in-mysql',
       'restore-platform',
       'restore-volume',
@@ -249,7 +251,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'disaster-recovery-three',
     about:
-      'the same on three hosts with the MySQL group and a host off during one backup, restored at their old addresses',
+      'the same without the rehearsal, on three hosts with the MySQL group and a host off during one backup, restored at their old addresses',
     command: spec('disaster-recovery'),
     env: { SLIPWAY_E2E_RECOVERY_HOSTS: '3' },
     minutes: 28,

@@ -117,13 +117,18 @@ export async function replaceHosts(platform: Platform): Promise<void> {
 }
 
 /** Returns the restore's duration in seconds. @param meanwhile called once the Kubernetes API responds */
-export async function restorePlatform(platform: Platform, meanwhile = async () => {}, backup = ''): Promise<number> {
+export async function restorePlatform(
+  platform: Platform,
+  meanwhile = async () => {},
+  backup = '',
+  name = planName,
+): Promise<number> {
   const { page } = platform;
   // Pass `accept`, because the lab's disks may be smaller than the claims' requested sizes.
   await page.goto(
     `${planAddress(page)}/${backup ? `operations/restore-platform?backup=${backup}&accept=yes` : 'review'}`,
   );
-  await startWithTypedName(page, 'Restore platform…', planName, `Restore ${planName}`);
+  await startWithTypedName(page, 'Restore platform…', name, `Restore ${name}`);
   const pressed = Date.now();
   await applyLabInstallSetup(platform);
   await meanwhile();
