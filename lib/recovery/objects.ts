@@ -25,6 +25,7 @@ export type SavedObject = {
   };
   type?: string;
   provisioner?: string;
+  parameters?: Texts;
   data?: Texts;
   spec?: {
     group?: string;

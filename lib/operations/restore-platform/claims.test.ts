@@ -7,6 +7,7 @@ import { gib } from '../volumes/claim-spec';
 import { exceedsCapacity, storageDemands } from './capacity';
 import { replacedClasses, restoredClaims, restoredStorage, type Source } from './claims';
 import { operatorManagedWorkloads } from './operators';
+import { restoreSections } from './sections';
 import { sampleSource, savedClaim, savedObject } from './testing/samples';
 
 const { plan: longhorn, facts } = structuredClone(goldenInput('rainbond-three-hosts'));
@@ -102,6 +103,37 @@ test('reattaches an external volume without restoring its data or blocking its u
   const source = withStatic({ nfs: { server: 'nas.example' } });
   expect(restoredClaims(longhorn, source).map(({ data, copy }) => [data, copy])).toEqual([['external', undefined]]);
   expect(created(longhorn, source).map(({ metadata }) => metadata.labels)).toEqual([{}, {}]);
+});
+
+const byClaimName = { pathPattern: `\${.PVC.namespace}/\${.PVC.name}` };
+const withClass = (parameters: Record<string, string>, storageClassName = 'nas', claim = 'shop/a') =>
+  sourceOf([savedObject('StorageClass', storageClassName, { parameters }), savedClaim(claim, { storageClassName })]);
+
+test.each<Record<string, string>>([byClaimName, { subDir: `\${pvc.metadata.name}` }])(
+  'blocks a claim instead of overwriting its old folder if its class has %j',
+  (parameters) => {
+    const source = withClass(parameters);
+    const claims = restoredClaims(longhorn, source);
+    expect(claims).toMatchObject([{ data: 'old-folder', copy: undefined }]);
+    expect(created(longhorn, source).at(-1)).toMatchObject({
+      metadata: { labels: pending },
+      spec: { storageClassName: 'nas' },
+    });
+    expect(restoreSections(longhorn, source, claims, [], null).flatMap(({ lines }) => lines)).toContainEqual({
+      text: 'storage.old-folder',
+      values: { claims: ['shop/a'] },
+    });
+  },
+);
+
+test.each([
+  ['its class has an empty pattern', 'nas', withClass({ pathPattern: '' })],
+  ['the pattern has the volume’s name', 'nas', withClass({ subDir: `\${pv.metadata.name}` })],
+  ['the install creates its class', 'longhorn', withClass(byClaimName, 'longhorn')],
+  ['the install creates the claim', 'nas', withClass(byClaimName, 'nas', 'rbd-system/rbd-hub')],
+  ['a rehearsal replaces its class', 'longhorn', { ...withClass(byClaimName), rehearsal: true }],
+])('loads a claim that gets a new folder because %s', (_, storageClassName, source) => {
+  expect(restoredClaims(longhorn, source)).toMatchObject([{ data: 'load', spec: { storageClassName } }]);
 });
 
 test('restores a missing volume from the cluster’s latest earlier backup, or blocks it if no copy exists', () => {

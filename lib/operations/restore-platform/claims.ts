@@ -8,6 +8,7 @@ import { type ClaimSpec, type RestoredStorage, savedVolumeSchema } from '@/lib/r
 import { claimSpecFor, planStorageClassName } from '../volumes/claim-spec';
 import { nodeOf } from '../volumes/look';
 import { type SavedCopy, savedCopies } from '../volumes/saved-copy';
+import { hasFixedFolders } from '../volumes/shared-folders';
 import { type Claim, nameOf } from '../volumes/steps';
 import { placeLocalVolumes } from './placement';
 
@@ -21,9 +22,10 @@ export type RestoredClaim = Claim & {
    * - `load`: restored from `copy`.
    * - `missing`: the claim had data, but no backup contains it.
    * - `external`: stored outside the cluster.
+   * - `old-folder`: its StorageClass assigns the old cluster's folder, which may be newer than the backup.
    * - `none`: the claim was unbound.
    */
-  data: 'load' | 'missing' | 'external' | 'none';
+  data: 'load' | 'missing' | 'external' | 'old-folder' | 'none';
   copy?: SavedCopy | undefined;
   /** Set if the claim gets a new volume. Other claims keep their PersistentVolume. */
   spec?: ClaimSpec;
@@ -101,7 +103,19 @@ export function restoredClaims(plan: Plan, source: Source): RestoredClaim[] {
         nodeOf({ spec: { nodeAffinity: find('PersistentVolume', claim.saved.spec?.volumeName)?.spec?.nodeAffinity } }),
     }));
   const nodes = placeLocalVolumes(plan, local, objects);
-  return claims.map((claim) => ({ ...claim, node: nodes.get(nameOf(claim)) }));
+  // The install creates Rainbond's claims and these two classes, so the saved parameters don't apply to them.
+  const getsOldFolder = ({ namespace, data, spec }: RestoredClaim) =>
+    spec &&
+    data === 'load' &&
+    namespace !== rainbondNamespace &&
+    ![planStorageClassName(plan), localStorageClassName].includes(spec.storageClassName) &&
+    hasFixedFolders(find('StorageClass', spec.storageClassName));
+  return claims.map(
+    (claim): RestoredClaim =>
+      getsOldFolder(claim)
+        ? { ...claim, data: 'old-folder', copy: undefined }
+        : { ...claim, node: nodes.get(nameOf(claim)) },
+  );
 }
 
 /** How the claims and PersistentVolumes are created. */
@@ -115,7 +129,7 @@ export function restoredStorage({ objects, rehearsal }: Source, claims: Restored
   });
   const entries = claims.map(({ data, spec, ...claim }) => [
     nameOf(claim),
-    { pending: data === 'load' || data === 'missing', ...(spec && { spec }) },
+    { pending: data === 'load' || data === 'missing' || data === 'old-folder', ...(spec && { spec }) },
   ]);
   return { claims: Object.fromEntries(entries), volumes: Object.fromEntries(volumes) };
 }

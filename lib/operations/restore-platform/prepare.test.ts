@@ -137,3 +137,16 @@ test('refuses data that may not fit, until the warning is accepted', async () =>
   await setBackup({ parts: Object.fromEntries(parts) });
   expect([await outcome(), await outcome({ form: { accept: 'yes' } })]).toEqual(['risks', 'runs']);
 });
+
+test.each([
+  ['old-folders', 'nas'],
+  ['runs', 'plain'],
+  ['runs', 'new'],
+])('returns %s if the plan uses the existing StorageClass %s', async (code, name) => {
+  objects = [
+    savedObject('StorageClass', 'nas', { parameters: { pathPattern: `\${.PVC.namespace}/\${.PVC.name}` } }),
+    savedObject('StorageClass', 'plain'),
+  ];
+  const document = planSchema.parse({ ...plan, storage: { kind: 'storage-class', name } });
+  expect(await outcome({ document, form: { accept: 'yes' } })).toBe(code);
+});

@@ -13,6 +13,7 @@ import { prepareInstallFromReview } from '../install/prepare';
 import { artifactsToDownload } from '../install/wanted-artifacts';
 import { type PreparedOperation, refusal } from '../prepared';
 import { resolveOnlineArtifacts } from '../upgrade-kubernetes/supplies';
+import { hasFixedFolders } from '../volumes/shared-folders';
 import { exceedsCapacity, storageDemands } from './capacity';
 import { chosenBackup } from './chosen-backup';
 import { restoredClaims } from './claims';
@@ -53,8 +54,8 @@ export async function prepareRestoreFromReview(review: Review, asked: Form): Pro
   if (unfit) return { ...known, ...unfit };
   const objects = await savedObjects(planId, backup);
   if ('problem' in objects) return { ...known, ...refusal('unreadable-backup', objects) };
-  const otherRelease = whyOtherRelease(plan, backup, objects);
-  if (otherRelease) return { ...known, ...otherRelease };
+  const conflict = whyOtherRelease(plan, backup, objects) ?? whyOldFolders(plan, objects);
+  if (conflict) return { ...known, ...conflict };
   const production = await loadProductionAddresses(planId);
   const clash = await findOldClusterConflict(planId, plan, backup, production !== null);
   if (clash) return { ...known, ...clash };
@@ -96,4 +97,11 @@ function whyOtherRelease(plan: Plan, backup: Manifest, objects: SavedObject[]) {
   const needed = upgraded || backup.rainbond;
   if (found === needed || images === needed) return null;
   return refusal('other-rainbond', { found: found || '–', needed: needed || '–' });
+}
+
+/** Skipping the volumes isn't enough for the plan's own class: the install would already start Rainbond in the old folders. */
+function whyOldFolders({ storage }: Plan, objects: SavedObject[]) {
+  if (storage.kind !== 'storage-class') return null;
+  const saved = objects.find(({ kind, metadata }) => kind === 'StorageClass' && metadata.name === storage.name);
+  return hasFixedFolders(saved) ? refusal('old-folders', { storageClass: storage.name }) : null;
 }

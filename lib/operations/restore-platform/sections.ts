@@ -74,6 +74,7 @@ export function restoreSections(
     {
       title: { text: 'storage.title' },
       lines: [
+        ...named('storage.old-folder', ({ data }) => data === 'old-folder'),
         ...demands.filter((demand) => !exceedsCapacity(demand)).map(capacity),
         ...changes,
         ...named('storage.external', ({ data }) => data === 'external'),

@@ -10,7 +10,7 @@ import { claimSpecFor, planStorageClassName } from '../volumes/claim-spec';
 import { requiredSafetyCopy, type SafetyCopy } from '../volumes/load-state';
 import { nodeOf } from '../volumes/look';
 import type { SavedCopy } from '../volumes/saved-copy';
-import { containsOtherVolumes, reusesFolders } from '../volumes/shared-folders';
+import { containsOtherVolumes, hasFixedFolders, reusesFolders } from '../volumes/shared-folders';
 import { type Claim, nameOf } from '../volumes/steps';
 import type { Destination } from './compile';
 import { type ClusterStorage, findClaim, isPending, podsUsing } from './look';
@@ -73,7 +73,10 @@ export function existingClaim(
   const provisioned = bound?.metadata?.annotations?.['pv.kubernetes.io/provisioned-by'];
   if (bound?.spec?.hostPath && !provisioned && !node && cluster.nodes.length > 1) return refuse('no-node');
   if (current === 'overwrite') return { mode: 'overwrite', volume };
-  if (status?.phase !== 'Bound' || isPending(object)) return refuse('nothing-to-copy');
+  if (status?.phase !== 'Bound' || isPending(object)) {
+    const storageClass = cluster.classes.find(({ metadata }) => metadata?.name === spec.storageClassName);
+    return refuse(hasFixedFolders(storageClass) ? 'old-folder' : 'nothing-to-copy');
+  }
   const created = provision(context, { ...claim, claim: safetyCopyName(claim, cluster.kept) }, spec);
   return 'why' in created ? created : { mode: 'copy', volume, created };
 }

@@ -83,6 +83,11 @@ test.each<[string, object, object]>([
   ['create room load', { destination: 'new' }, classWith({ pathPattern: `\${.PVC.namespace}/\${.PVC.name}` })],
   ['create room load', { destination: 'new' }, classWith({ pathPattern: '{{ .PVName }}' })],
   ['create room load', { destination: 'new' }, classWith({ subDir: `\${pv.metadata.name}` })],
+  [
+    'create room load stop swap start',
+    { current: 'replace' },
+    { ...pending, ...classWith({ pathPattern: `\${.PVC.name}` }) },
+  ],
   // A pod is waiting for the deleted claim.
   ['create room load stop swap start', { destination: 'new' }, { claims: [] }],
 ])('a volume restore runs the steps "%s" for the form %j (case %#)', async (actions, form, change) => {
@@ -105,6 +110,7 @@ test.each<[string, object, object | null]>([
   ['unmountable', {}, { claims: [{ ...original, status: { phase: 'Lost' } }] }],
   ['no-node', {}, volume({ hostPath: { path: '/srv/a' } })],
   ['nothing-to-copy', {}, pending],
+  ['old-folder', {}, { ...pending, ...classWith({ pathPattern: `\${.PVC.name}` }) }],
   ['contains-volumes', {}, onNfs('/srv', '/srv/a')],
   ['contains-volumes', { current: 'overwrite' }, onNfs('/srv/', '/srv/a/b')],
   ['contains-volumes', { current: 'replace' }, onNfs('/', '/a')],

@@ -16,13 +16,20 @@ export function containsOtherVolumes(volume: V1PersistentVolume, all: V1Persiste
   );
 }
 
+const folderParameter = /^(pathPattern|subDir)$/i;
+
 /**
  * Whether a new claim may get a folder that is in use. The NFS and local-path provisioners and the NFS CSI driver can
  * name folders by a pattern, which needn't include the name of the claim or volume.
  */
 export function reusesFolders({ parameters = {} }: V1StorageClass): boolean {
   return Object.entries(parameters).some(
-    ([key, pattern]) =>
-      /^(pathPattern|subDir)$/i.test(key) && !/\b(PVC\.name|PVName|pvc?\.metadata\.name)\b/i.test(pattern),
+    ([key, pattern]) => folderParameter.test(key) && !/\b(PVC\.name|PVName|pvc?\.metadata\.name)\b/i.test(pattern),
   );
 }
+
+/** Whether a recreated claim gets its predecessor's folder, even in another cluster. Only a volume's name is unique. */
+export const hasFixedFolders = ({ parameters = {} }: Pick<V1StorageClass, 'parameters'> = {}): boolean =>
+  Object.entries(parameters).some(
+    ([key, pattern]) => folderParameter.test(key) && pattern !== '' && !/\b(PVName|pv\.metadata\.name)\b/.test(pattern),
+  );
