@@ -142,6 +142,14 @@ describe.runIf(canFilter)('between network namespaces', { timeout: 120_000 }, ()
     expect(a.must('ss -Hlnu')).toContain(':8472');
   });
 
+  test('tests a new host that may send UDP only to the VXLAN port', async () => {
+    const { a, b, probe } = await network();
+    loadFirewall(a, planWith({}, 1));
+    b.must(`nft 'add table ip site; add chain ip site out { type filter hook output priority 0; }
+add rule ip site out ct state new udp dport != 8472 drop'`);
+    expect((await probe({ plan: planWith(), cluster: true }))['net.pods']).toMatchObject(passing);
+  });
+
   test('reports dropped VXLAN from a new host that the firewall doesn’t allow yet', async () => {
     const { a, probe } = await network(`ip saddr 10.0.0.12 udp dport 8472 ${vxlanFrames}`);
     loadFirewall(a, planWith({}, 1));

@@ -23,12 +23,16 @@ const transports: PodTransport[] = [defaultVxlanPort, 8475, 'host-gw'];
 /** Allows for two lost SYN packets. A working network answers at once. */
 const waitSeconds = 5;
 
-/** Tests one transport between all pairs concurrently. */
+/**
+ * Tests one transport between all pairs concurrently.
+ *
+ * @param firewalled the installed hosts whose firewall doesn't allow a new host yet
+ */
 async function attempt(
   { context, nonce, signal }: Session,
   pairs: Pair[],
   transport: PodTransport,
-  sourcePort: 'fixed' | 'any',
+  firewalled: End[],
 ): Promise<Attempt[]> {
   const ends = [...new Set(pairs.flatMap(({ from, to }) => [from, to]))];
   const askAll = async (orders: (end: End) => string[]) =>
@@ -49,6 +53,8 @@ async function attempt(
     const peers = new Set(pairs.flatMap(({ from, to }) => (from === end ? [to] : to === end ? [from] : [])));
     const listed = [...peers].map(({ address, pod }) => `${address},${pod}`).join(' ');
     const offload = context.facts[end.host.name]?.vmxnet3 ? 'off' : 'on';
+    const fixed = firewalled.includes(end) ? 'expect-replies' : 'fixed';
+    const sourcePort = firewalled.length > 0 ? fixed : 'any';
     return [`open-tunnel ${end.nic} ${end.address} ${end.pod} ${transport} ${vni} ${sourcePort} ${offload} ${listed}`];
   });
   const said = (end: End, word: string) => opened.get(end)?.find(([first]) => first === word);
@@ -124,11 +130,11 @@ export async function probePodTraffic(
   // Only an installed host can open a tunnel to a new one. With known source ports, the prober can make its firewall
   // accept the returning packets as replies.
   const pairs = reachable.filter(({ from, to }) => !isPendingFirewallAllowlist(readings, from.index, to.index));
-  const sourcePort = ends.some((from) => ends.some((to) => isPendingFirewallAllowlist(readings, from.index, to.index)))
-    ? 'fixed'
-    : 'any';
+  const firewalled = ends.filter((to) =>
+    ends.some((from) => isPendingFirewallAllowlist(readings, from.index, to.index)),
+  );
   const planned = podTransportOf(plan);
-  const attempts = await attempt(session, pairs, planned, sourcePort);
+  const attempts = await attempt(session, pairs, planned, firewalled);
 
   // The test of host-gw bypasses the hosts' firewalls.
   const closedEnd = ({ from, to }: Pair) =>
@@ -140,7 +146,7 @@ export async function probePodTraffic(
   // An installed cluster can't change its transport.
   if (!context.cluster && attempts.some((each) => hasFailed(each) && each.state === 'dropped')) {
     for (const transport of transports.filter((each) => each !== planned)) {
-      if ((await attempt(session, pairs, transport, sourcePort)).some(({ state }) => state !== 'ok')) continue;
+      if ((await attempt(session, pairs, transport, firewalled)).some(({ state }) => state !== 'ok')) continue;
       working = transport;
       break;
     }

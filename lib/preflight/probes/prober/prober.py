@@ -948,10 +948,10 @@ def open_tunnel(nic, local, pod, port, vni, source_port, offload, *peers):
     try:
         in_thread(create)
         link = f'link add {name} address {mac_of(pod)} netns /proc/{os.getpid()}/fd/{namespace[0]}'
-        source = 'srcport {} {}'.format(*fixed_source_ports) if source_port == 'fixed' else ''
+        source = 'srcport {} {}'.format(*fixed_source_ports) if source_port != 'any' else ''
         batch('ip', [f'{link} type vxlan id {vni} dev {nic} local {local} dstport {port} nolearning {source}'])
         in_thread(configure)
-        if source_port == 'fixed':
+        if source_port == 'expect-replies':
             expect_replies(local, int(port), [address for address, _ in peers])
         tell('pods-ready')
     except OSError as error:
