@@ -51,3 +51,10 @@ test('partly restored databases are not backed up until a restore finishes', () 
   expect(readFileSync(`${folder}/loaded`, 'utf8')).toBe(statements);
   expect(run(before?.observe).exitCode).toBe(1);
 });
+
+test('the load is verified regardless of the name of the region database', () => {
+  const verify = (databases: string) => runWith({ kubectl: `printf '%s\\n' ${databases}` }, load?.verify ?? '');
+  for (const databases of ['console region', 'console region_east', 'console'])
+    expect(verify(databases).exitCode, databases).toBe(0);
+  expect(verify('region')).toMatchObject({ exitCode: 1, said: expect.stringContaining('no console database') });
+});

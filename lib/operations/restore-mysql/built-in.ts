@@ -58,7 +58,8 @@ export function compileBuiltInRestore(
   });
   const load = {
     act: 'load_backup',
-    verify: 'rbd_databases | grep -x region',
+    // The operator always creates `console`, whereas REGION_DB_NAME can rename `region`.
+    verify: `rbd_databases | grep -x console || { echo 'rbd-db has no console database after the load' >&2; exit 1; }`,
     deadlineSeconds: { act: 12 * 3600 },
     estimateSeconds: 30,
   };
