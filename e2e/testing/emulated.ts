@@ -22,22 +22,24 @@ export async function applyOverrides(...names: string[]): Promise<void> {
 }
 
 /**
- * Pods can take longer to start than a step waits. The first such timeout is retried; any other failure fails the test.
+ * Pods can take longer to start than a step waits. Such timeouts are retried; any other failure fails the test.
  * @param ended waits for the run to succeed
  */
-export async function retryingTimeouts(page: Page, ended: () => Promise<void>): Promise<void> {
+export async function retryingTimeouts(page: Page, ended: () => Promise<void>, retries = 2): Promise<void> {
   try {
     await ended();
   } catch (error) {
     const timeout = /^.*?(Waited \d+ s for [^;]*)/.exec((error as Error).message)?.[1];
-    if (!timeout) throw error;
-    console.log(`${timeout}: retrying once, after the other steps have ended`);
+    if (!timeout || retries === 0) throw error;
+    console.log(`${timeout}: retrying after the other steps have ended`);
     await expect(page.getByRole('button', { name: 'Cancel run' })).toBeHidden(slowPollOptions);
+    // A worker that is still deleting the first attempt's test pods would time out again.
+    await expect.poll(() => lab.kubectl('node1', 'get namespaces'), slowPollOptions).not.toContain('Terminating');
     await failureOf(page)
       .getByRole('button', { name: /^Retry (all \d+ failed steps|.* on \S+)$/ })
       .first()
       .click();
     await expect(failureOf(page)).toBeHidden();
-    await ended();
+    await retryingTimeouts(page, ended, retries - 1);
   }
 }

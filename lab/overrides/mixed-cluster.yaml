@@ -12,6 +12,7 @@ spec:
       !has(object.spec.nodeName) && (
         request.namespace == "rbd-system" && object.metadata.?ownerReferences[?0].kind.orValue("") == "ReplicaSet" && object.metadata.?labels.name.orValue("") != "rbd-hub" ||
         "service_alias" in object.metadata.?labels.orValue({}) && !object.spec.?volumes.orValue([]).exists(each, has(each.persistentVolumeClaim)) ||
+        object.metadata.?labels[?"k8s-app"].orValue("") == "kube-dns" ||
         object.metadata.?labels.app.orValue("") == "longhorn-driver-deployer" ||
         "recurring-job.longhorn.io" in object.metadata.?labels.orValue({}))
   mutations:
