@@ -12,13 +12,20 @@ async function cardOf(
   language: 'en' | 'zh',
   consoleUrl: string | null = null,
   maySeeLogin = false,
+  skipped = false,
 ): Promise<string> {
   const { kind, hosts, phases, steps } = goldenRunbook(golden);
   const view: RunView = {
     ...{ id: 'r', number: 3, planId: 'p', planName: 'prod', kind, version: 1, state: 'succeeded', hosts, phases },
     ...{ createdAt: 0, startedAt: 0, finishedAt: 1, createdBy: 'Wei', cancelRequested: false, lastSeq: 0 },
     ...{ redactedLines: 0, cluster: null, hasKubeconfig: false },
-    steps: steps.map((step) => ({ ...step, state: 'succeeded', attempts: [], uploadBytes: 0 })),
+    steps: steps.map((step) => ({
+      ...step,
+      state: 'succeeded',
+      attempts: [],
+      uploadBytes: 0,
+      ...(skipped && { skipped }),
+    })),
   };
   return htmlOf(
     <OutcomeCard
@@ -83,4 +90,18 @@ test.each(languages)('offers authorized users the Rainbond login that the run cr
   expect(await cardOf('console-setup', language, url, true)).toContain(button);
   expect(await cardOf('console-setup', language, url, false)).not.toContain(button);
   expect(await cardOf('rainbond-6', language, url, true)).not.toContain(button);
+});
+
+test.each(languages)('advises a DNS change after a restore, but not after a rehearsal (%s)', async (language) => {
+  const change = { en: 'update their DNS records', zh: '请更新应用的 DNS 记录' }[language];
+  expect(await cardOf('restore-platform', language)).toContain(change);
+  const rehearsal = await cardOf('rehearsal', language);
+  expect(rehearsal).not.toContain(change);
+  expect(rehearsal).toContain({ en: 'don’t change DNS', zh: '请勿修改 DNS' }[language]);
+});
+
+test.each(languages)('says when a restore skipped parts (%s)', async (language) => {
+  const except = { en: 'except for the skipped parts', zh: '除跳过的部分外' }[language];
+  expect(await cardOf('restore-platform', language, null, false, true)).toContain(except);
+  expect(await cardOf('restore-platform', language)).not.toContain(except);
 });

@@ -92,6 +92,7 @@ function Succeeded({
   const version = view.cluster?.rainbond?.version;
   const hasRainbond = view.steps.some(({ phase }) => phase === 'rainbond');
   const setUp = view.steps.some(({ action }) => action === 'rainbond-administrator');
+  const isRehearsal = view.steps.some(({ action }) => action === 'isolate-rehearsal');
   const title = hasRainbond ? t('success.rainbond', { count, version: version ?? '' }) : t('success.title', { count });
   const file = `${view.planName}.kubeconfig`;
   const command = `kubectl --kubeconfig ${file} get nodes`;
@@ -107,7 +108,13 @@ function Succeeded({
             ? t('success.unchangedSummary', { count: satisfied })
             : t('success.summary', { changed, satisfied })}
         </p>
-        {view.kind === 'restore-platform' && <p>{t('success.restored')}</p>}
+        {view.kind === 'restore-platform' && (
+          <p>
+            {t(view.steps.some((step) => step.skipped) ? 'success.partlyRestored' : 'success.restored', {
+              next: t(isRehearsal ? 'success.afterRehearsal' : 'success.afterRestore'),
+            })}
+          </p>
+        )}
         <dl>
           {took !== null && (
             <div title={words.duration(took)}>
