@@ -232,7 +232,7 @@ export const scenarios: Scenario[] = [
     about:
       'backups under writes; volume and MySQL restores; a rehearsal; a host and Slipway are deleted, and restored from S3',
     command: spec('disaster-recovery'),
-    minutes: 19,
+    minutes: 21,
     golden: [
       'back-up-platform',
       'rehearsal',
