@@ -33,5 +33,7 @@ if [ -e /etc/kubernetes/kubelet.conf ] || [ -e /etc/kubernetes/bootstrap-kubelet
   clear_pod_network
 fi
 mark $begun
+# Upstream's kubelet package contains this folder. Without it, the kubelet logs an error every second.
+mkdir -p /etc/kubernetes/manifests
 . lib/modules/distribution/kubeadm/join-in-turn.sh
 cp /etc/kubernetes/pki/ca.crt $ended

@@ -109,6 +109,7 @@ esac`;
   expect(said).toContain('still reports a node with this name as Ready');
   expect(exitCode).toBe(0);
   expect(readdirSync(join(root, 'run/slipway/join-worker'))).toEqual([]);
+  expect(existsSync(join(root, 'etc/kubernetes/manifests'))).toBe(true);
   // Any other error fails the step immediately.
   rmSync(join(root, 'resets'));
   rmSync(join(root, 'var/lib/slipway/stamps'), { recursive: true });
