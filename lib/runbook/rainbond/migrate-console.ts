@@ -34,6 +34,7 @@ export type DockerConsole = {
 export const dockerConsoleDefaults = { container: 'rainbond-allinone', dataFolder: '/root/rainbonddata', port: 7071 };
 
 const component = 'rbd-app-ui';
+const movedObjects = `rbdcomponents.rainbond.io,persistentvolumeclaims -l ${movedConsoleLabel}=true`;
 const scripts = 'lib/runbook/rainbond/console-move';
 const accessOutput = 'migration-kubeconfig';
 const imageOutput = 'console-image';
@@ -216,10 +217,10 @@ function stepsBack(target: ConsoleTarget, old: DockerConsole): Step[] {
       action: 'console-remove-new',
       phase: 'return',
       needs: [stepId('console-start-old', { name: old.host })],
-      observe: `left=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io,persistentvolumeclaims -l ${movedConsoleLabel}=true -o name) || exit 2
+      observe: `left=$(kubectl -n ${namespace} get ${movedObjects} -o name) || exit 2
 [ -z "$left" ] || exit 1`,
-      act: `kubectl -n ${namespace} delete rbdcomponents.rainbond.io,persistentvolumeclaims -l ${movedConsoleLabel}=true --timeout=120s`,
-      verify: `left=$(kubectl -n ${namespace} get rbdcomponents.rainbond.io,persistentvolumeclaims -l ${movedConsoleLabel}=true -o name) || exit 1
+      act: `kubectl -n ${namespace} delete ${movedObjects} --timeout=120s`,
+      verify: `left=$(kubectl -n ${namespace} get ${movedObjects} -o name) || exit 1
 [ -z "$left" ] || { echo 'The console created by the migration still exists' >&2; exit 1; }`,
       estimateSeconds: 10,
     }),
