@@ -159,7 +159,7 @@ test('an install takes over a moved console with its accounts, files and signing
     document.hosts = document.hosts.slice(0, 1);
     Object.assign(document.rainbond, { console: true, consoleReplicas: 1 });
   });
-  // The console adds CPU requests, so the earlier acceptance no longer matches.
+  // The console raises the CPU requests, so the risk of too little CPU must be accepted again.
   await acceptAllRisks(page, 'The lab lowers the CPU requests');
   await page.goto(plan);
   await review(page);

@@ -99,7 +99,7 @@ function whyOtherRelease(plan: Plan, backup: Manifest, objects: SavedObject[]) {
   return refusal('other-rainbond', { found: found || '–', needed: needed || '–' });
 }
 
-/** Skipping the volumes isn't enough for the plan's own class: the install would already start Rainbond in the old folders. */
+/** Refuses a plan whose StorageClass reuses the old cluster's folders, because installing Rainbond would write to them. */
 function whyOldFolders({ storage }: Plan, objects: SavedObject[]) {
   if (storage.kind !== 'storage-class') return null;
   const saved = objects.find(({ kind, metadata }) => kind === 'StorageClass' && metadata.name === storage.name);
