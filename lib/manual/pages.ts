@@ -22,5 +22,12 @@ export function pagesIn(language: Language): Map<string, string> {
   return new Map(chosen.map((file) => [addressOf(file), file]));
 }
 
+/** Redirects for released URLs. The merged pages retain their headings, so fragments still work. */
+export const movedPages = new Map([
+  ['/manual/operate/disaster-recovery', '/manual/operate/platform-backup'],
+  ['/manual/operate/partial-backups', '/manual/operate/platform-backup'],
+  ['/manual/operate/rehearsal', '/manual/operate/restore-platform'],
+]);
+
 export const readManualFile = (file: string): Buffer =>
   readFileSync(path.join(/* turbopackIgnore: true */ process.cwd(), file));

@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { getLocale, getTranslations } from 'next-intl/server';
 import { ManualPage } from '@/components/manual/manual-page';
 import { requireUser } from '@/lib/auth/current-user';
 import { contentsOf } from '@/lib/manual/contents';
-import { manualFiles, pagesIn, readManualFile } from '@/lib/manual/pages';
+import { manualFiles, movedPages, pagesIn, readManualFile } from '@/lib/manual/pages';
 import { renderPage, titleOf } from '@/lib/manual/render';
 import { searchManual } from '@/lib/manual/search';
 
@@ -27,6 +27,8 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 export default async function Page(props: Props) {
   await requireUser('signed-in');
   const { pages, address, file } = await asked(props);
+  const moved = movedPages.get(address);
+  if (moved) redirect(moved);
   if (!file) notFound();
   const query = String((await props.searchParams).q ?? '')
     .trim()
