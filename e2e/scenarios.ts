@@ -34,7 +34,7 @@ export type Scenario = {
 
 const spec = (...names: string[]) => ['lab', ...names.map((name) => `e2e/${name}.lab.spec.ts`)];
 const operation = (...names: string[]) => names.map((name) => `lib/operations/${name}/**`);
-const snapshotBackups = ['lib/runs/volumes/**', 'e2e/recovery/{snapshot-backup,counter-writer}.ts'];
+const snapshotBackups = ['lib/transfers/volumes/**', 'e2e/recovery/{snapshot-backup,counter-writer}.ts'];
 /** Other scenarios replace the template's Longhorn, so changes to its steps must select the scenarios that run it. */
 const longhorn = [
   'lib/modules/storage/longhorn/**',
@@ -244,7 +244,7 @@ export const scenarios: Scenario[] = [
     paths: [
       'e2e/recovery/**',
       'lib/recovery/**',
-      'lib/runs/{transfer-step,backup-parts}.ts',
+      'lib/transfers/{transfer-step,backup-parts}.ts',
       ...operation('{back-up,restore}-platform', 'restore-volume', 'finish-volume-restore', 'volumes'),
     ],
   },

@@ -40,7 +40,22 @@ const mayImport: [files: RegExp, rooms: string[]][] = [
   [/^lib\/backups\//, ['store', 'runs']],
   [/^lib\/recovery\//, ['plan', 'runbook', 'artifacts', 'hosts', 'store', 'auth/action-failure']],
   [/^lib\/preflight\//, ['plan', 'modules', 'hosts', 'artifacts', 'runbook', 'store', 'kubernetes', 'runs']],
-  [/^lib\/runs\//, ['plan', 'runbook', 'hosts', 'store', 'kubernetes', 'artifacts', 'auth', 'recovery']],
+  // The engine reaches clusters and backups only through the ports of `Engine`. It stores a certificate's expiry and
+  // the state that a watch reports, without acting on either.
+  [
+    /^lib\/runs\//,
+    [
+      'plan',
+      'runbook',
+      'hosts',
+      'store',
+      'artifacts',
+      'auth',
+      'kubernetes/kubeconfig-expiry',
+      'kubernetes/rainbond/state',
+    ],
+  ],
+  [/^lib\/transfers\//, ['plan', 'runbook', 'store', 'kubernetes', 'recovery', 'runs']],
   // Browsers run the health model too.
   [/^lib\/cluster\/health\//, ['plan']],
   [/^lib\/kubeconfigs\//, ['plan', 'modules', 'auth', 'store', 'kubernetes', 'cluster', 'watch']],
@@ -78,6 +93,7 @@ const mayImport: [files: RegExp, rooms: string[]][] = [
       ],
       'backups/schedule',
       'recovery',
+      'transfers',
     ],
   ],
 ];
@@ -132,6 +148,11 @@ test('store, cluster and preflight don’t import operations, which depend on th
   const importsOperations = (file: string) =>
     importedBy(file, readFileSync(file, 'utf8')).some((target) => roomOf(target) === 'operations');
   expect(below.filter(importsOperations)).toEqual([]);
+});
+
+test('the run engine uses neither the Kubernetes client nor kubectl', () => {
+  const engine = files.filter((file) => file.startsWith('lib/runs/'));
+  expect(engine.filter((file) => /from '@kubernetes\/|['`]kubectl /.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
 
 test('code outside modules checks a module’s traits instead of its name', () => {

@@ -8,6 +8,7 @@ import { startPreflightWorker } from '@/lib/preflight/work';
 import { startRetention } from '@/lib/runs/retention';
 import { startWorker } from '@/lib/runs/worker';
 import { pool } from '@/lib/store/pool';
+import { transferStep } from '@/lib/transfers/transfer-step';
 import { startWatch } from '@/lib/watch/watch';
 
 /** Interval between attempts to resume while the database is unavailable. */
@@ -29,8 +30,13 @@ type Name = (typeof workers)[number];
 const starting: Record<Name, () => Promise<{ stop: () => Promise<unknown> }>> = {
   runs: () =>
     startWorker(
-      // Loaded lazily, because it needs the Kubernetes client.
-      async (...asked) => (await import('@/lib/operations/drill/predict-now')).predictNow(...asked),
+      {
+        transfer: transferStep,
+        // Loaded lazily: the Kubernetes client costs 80 MB of memory and a second of CPU time.
+        watchCluster: async (watch) =>
+          (await import('@/lib/cluster/watch-cluster-over-ssh')).watchClusterOverSsh(watch),
+        predict: async (...asked) => (await import('@/lib/operations/drill/predict-now')).predictNow(...asked),
+      },
       (error) => logUnexpected('runs', 'driver', error),
     ),
   preflights: () =>

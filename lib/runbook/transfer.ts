@@ -83,7 +83,7 @@ export const transferSchema = z.discriminatedUnion('kind', [
   }),
   /**
    * Saves each of `claims` as the part with the same index. That can involve several hosts, so `locate` and `script` only define the
-   * functions that lib/runs/volumes calls on the step's host and on nodes. `prefix` begins the names of temporary objects.
+   * functions that lib/transfers/volumes calls on the step's host and on nodes. `prefix` begins the names of temporary objects.
    */
   z.object({
     kind: z.literal('save-claims'),

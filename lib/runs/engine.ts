@@ -3,6 +3,7 @@ import type { PredictedLoss, Runbook } from '@/lib/runbook/runbook';
 import type { ClusterSink } from './cluster-port';
 import type { RunDownloads } from './downloads-port';
 import type { OpenHosts, RunHosts } from './hosts-port';
+import type { StepContext } from './step-context';
 
 /** The engine's dependencies, injected so that tests can replace them. */
 export type Engine = {
@@ -11,6 +12,8 @@ export type Engine = {
   unseal: (sealed: string) => string;
   openHosts: OpenHosts;
   downloads: RunDownloads;
+  /** Moves the data of a step that has a `transfer`. Called again after an interruption. @throws StepFailure */
+  transfer: (context: StepContext) => Promise<void>;
   watchCluster: (options: {
     kubeconfig: string;
     runbook: Runbook;

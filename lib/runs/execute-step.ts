@@ -11,7 +11,6 @@ import { readOutputs } from './outputs';
 import { runTransferCleanup } from './release';
 import type { StepContext } from './step-context';
 import { StepFailure } from './step-failure';
-import { transferStep } from './transfer-step';
 import { isFinal } from './transition';
 import { uploadStep } from './upload-step';
 import type { StepError } from './view';
@@ -155,7 +154,7 @@ async function verifyAcrossReboot(context: StepContext): Promise<void> {
 /** Verifies the step's result, reads its outputs, and finishes the attempt. */
 async function verifyStep(context: StepContext): Promise<void> {
   const { drive, step } = context;
-  await transferStep(context);
+  if (step.transfer) await drive.engine.transfer(context);
   await (step.reboots ? verifyAcrossReboot(context) : runVerify(context));
   const outputs = await readOutputs(context);
   await storeStepSnapshot(context, outputs.shown);

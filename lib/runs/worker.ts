@@ -14,7 +14,7 @@ const place = globalThis as typeof globalThis & { slipwayWorker?: Promise<Worker
  * if a driver fails; its run is requeued.
  */
 export async function startWorker(
-  predict: Engine['predict'],
+  ports: Pick<Engine, 'transfer' | 'watchCluster' | 'predict'>,
   onError?: (error: unknown) => void,
 ): Promise<{ stop: () => Promise<void> }> {
   const url = databaseUrl();
@@ -24,9 +24,7 @@ export async function startWorker(
     unseal: (sealed) => unseal(sealed),
     openHosts: openSshHosts,
     downloads: storeDownloads(pool()),
-    // Loaded lazily: the Kubernetes client costs 80 MB of memory and a second of CPU time.
-    watchCluster: async (watch) => (await import('./watch-cluster-over-ssh')).watchClusterOverSsh(watch),
-    predict,
+    ...ports,
     limits: defaultLimits,
   };
   place.slipwayWorker ??= queue(url).then((boss) => startRunQueueWorker({ boss, url, engine, onError }));

@@ -7,18 +7,18 @@ import { Repository } from '@/lib/recovery/repository';
 import { localHost } from '@/lib/recovery/testing/local-host';
 import { provideRestic } from '@/lib/recovery/testing/restic';
 import { realRestic } from '@/lib/recovery/testing/servers';
-import { recordPart } from '@/lib/runs/backup-parts';
-import { loadFolder } from '@/lib/runs/folder-transfer';
 import type { RunHosts } from '@/lib/runs/hosts-port';
 import type { StepContext } from '@/lib/runs/step-context';
-import { transferClaims } from '@/lib/runs/volumes/claims-transfer';
-import { FakeCluster } from '@/lib/runs/volumes/testing/fake-cluster';
 import { writeOutput } from '@/lib/runs/write-output';
+import { recordPart } from '@/lib/transfers/backup-parts';
+import { loadFolder } from '@/lib/transfers/folder-transfer';
+import { transferClaims } from '@/lib/transfers/volumes/claims-transfer';
+import { FakeCluster } from '@/lib/transfers/volumes/testing/fake-cluster';
 import { saveVolumeSteps } from './save';
 
 vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: {} }) }));
 vi.mock('@/lib/recovery/settings', () => ({ backupSettings: async () => null }));
-vi.mock('@/lib/runs/backup-parts', () => ({ recordPart: vi.fn() }));
+vi.mock('@/lib/transfers/backup-parts', () => ({ recordPart: vi.fn() }));
 vi.mock('@/lib/runs/write-output', () => ({ writeOutput: vi.fn() }));
 
 const home = mkdtempSync(path.join(tmpdir(), 'claims-'));

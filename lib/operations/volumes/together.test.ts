@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { samplePodWithClaims } from '@/lib/runs/volumes/testing/fake-cluster';
+import { samplePodWithClaims } from '@/lib/transfers/volumes/testing/fake-cluster';
 import { claimConsistencyGroups } from './together';
 
 test.each([

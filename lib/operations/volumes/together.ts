@@ -1,5 +1,5 @@
 import type { V1PersistentVolumeClaim, V1Pod } from '@kubernetes/client-node';
-import { isActive, podsMountingClaims } from '@/lib/runs/volumes/pods';
+import { isActive, podsMountingClaims } from '@/lib/transfers/volumes/pods';
 
 /**
  * The sets of claims (NAMESPACE/NAME) that need one point in time because a pod uses them together, such as a database's data and log.

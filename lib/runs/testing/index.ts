@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Pool } from 'pg';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { inTransaction } from '@/lib/store/in-transaction';
+import { transferStep } from '@/lib/transfers/transfer-step';
 import { attemptsOf } from '../attempt-row';
 import { type DriverResult, drive } from '../drive';
 import { defaultLimits, type Engine } from '../engine';
@@ -23,6 +24,7 @@ export function testEngine(pool: Pool, hosts: FakeHosts, engine: Partial<Engine>
     ...mockEncryption,
     openHosts: async () => hosts.open(),
     downloads: new FakeDownloads(),
+    transfer: transferStep,
     watchCluster: async () => {},
     ...engine,
     limits: {

@@ -6,10 +6,10 @@ import { Repository } from '@/lib/recovery/repository';
 import { localHost } from '@/lib/recovery/testing/local-host';
 import { provideRestic } from '@/lib/recovery/testing/restic';
 import { realRestic } from '@/lib/recovery/testing/servers';
+import type { RunHosts } from '@/lib/runs/hosts-port';
+import { Semaphore } from '@/lib/runs/semaphore';
+import type { StepContext } from '@/lib/runs/step-context';
 import { loadFolder, saveFolders } from './folder-transfer';
-import type { RunHosts } from './hosts-port';
-import { Semaphore } from './semaphore';
-import type { StepContext } from './step-context';
 
 vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: {} }) }));
 vi.mock('@/lib/recovery/settings', () => ({ backupSettings: async () => null }));

@@ -1,6 +1,6 @@
 import type { V1Pod } from '@kubernetes/client-node';
+import { HostFailure } from '@/lib/runs/hosts-port';
 import { quoteAll } from '@/lib/text/quote';
-import { HostFailure } from '../hosts-port';
 import {
   anyPodStarted,
   awaitsStartupProbe,

@@ -5,15 +5,15 @@ import { objectsOfStage, type SavedObject } from '@/lib/recovery/objects';
 import { repositoryOf } from '@/lib/recovery/plan-repository';
 import type { Repository } from '@/lib/recovery/repository';
 import type { Transfer } from '@/lib/runbook/transfer';
+import { type ScriptEnd, withStrictMode } from '@/lib/runs/hosts-port';
+import { runTransferCleanup } from '@/lib/runs/release';
+import type { StepContext } from '@/lib/runs/step-context';
+import { StepFailure } from '@/lib/runs/step-failure';
+import { writeOutput } from '@/lib/runs/write-output';
 import { quote } from '@/lib/text/quote';
 import { beginBackup, commitBackup, recordPart, savePart } from './backup-parts';
 import { loadFolder, saveFolders, transferDeadlineMs } from './folder-transfer';
-import { type ScriptEnd, withStrictMode } from './hosts-port';
-import { runTransferCleanup } from './release';
-import type { StepContext } from './step-context';
-import { StepFailure } from './step-failure';
 import { transferClaims } from './volumes/claims-transfer';
-import { writeOutput } from './write-output';
 
 type Stream = Extract<Transfer, { script: string }>;
 

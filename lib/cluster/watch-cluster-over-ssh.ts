@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { Failover } from '@/lib/kubernetes/failover';
 import { serverOf } from '@/lib/kubernetes/server-of';
 import { watchCluster } from '@/lib/kubernetes/watch-cluster';
-import type { Engine } from './engine';
+import type { Engine } from '@/lib/runs/engine';
 
 const apiPort = 6443;
 /** Timeout for a direct connection. */

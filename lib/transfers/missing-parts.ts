@@ -1,9 +1,9 @@
 import { contentOf, type MissingPart } from '@/lib/recovery/manifest';
 import { claimsAction, partsOfTransfer, snapshotParts } from '@/lib/runbook/transfer';
-import { attemptsOf } from './attempt-row';
-import { extractErrorLine } from './own-error';
-import type { DriveContext } from './step-context';
-import type { StepError } from './view';
+import { attemptsOf } from '@/lib/runs/attempt-row';
+import { extractErrorLine } from '@/lib/runs/own-error';
+import type { DriveContext } from '@/lib/runs/step-context';
+import type { StepError } from '@/lib/runs/view';
 
 const reasonOf = ({ host, part, code, message }: StepError): Pick<MissingPart, 'why' | 'detail'> =>
   host && code !== 'no-space'

@@ -8,11 +8,11 @@ import { reservePruneSpace } from '@/lib/recovery/reserve';
 import { expiredBackups } from '@/lib/recovery/retention';
 import { type BackupSettings, backupSettings, changeBackupSettings, isDamaged } from '@/lib/recovery/settings';
 import { clusterCaOutput, snapshotParts, type Transfer } from '@/lib/runbook/transfer';
+import { fenced } from '@/lib/runs/fence';
+import type { StepContext } from '@/lib/runs/step-context';
 import { inspectSnapshots, openSnapshot } from '@/lib/store/snapshots';
 import { slipwayVersion } from '@/lib/version';
-import { fenced } from './fence';
 import { failedParts } from './missing-parts';
-import type { StepContext } from './step-context';
 
 const keyOf = (part: string) => `output:part:${part}`;
 

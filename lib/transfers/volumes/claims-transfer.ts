@@ -1,12 +1,12 @@
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Repository } from '@/lib/recovery/repository';
+import { withStrictMode } from '@/lib/runs/hosts-port';
+import type { StepContext } from '@/lib/runs/step-context';
+import { StepFailure } from '@/lib/runs/step-failure';
+import { writeOutput } from '@/lib/runs/write-output';
 import { recordPart } from '../backup-parts';
 import { saveFolders } from '../folder-transfer';
-import { withStrictMode } from '../hosts-port';
-import type { StepContext } from '../step-context';
-import { StepFailure } from '../step-failure';
-import { writeOutput } from '../write-output';
 import { type ClaimsTransfer, saveClaims } from './save-claims';
 import { type CommandOptions, VolumeFailure, type VolumeHosts, volumeFailure } from './volume-hosts';
 

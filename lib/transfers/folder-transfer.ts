@@ -4,12 +4,12 @@ import type { Repository } from '@/lib/recovery/repository';
 import { backupSettings } from '@/lib/recovery/settings';
 import type { HostShellResult } from '@/lib/recovery/volumes/host';
 import { type FolderTransfer, loadOnHost, saveOnHost } from '@/lib/recovery/volumes/transfer';
+import { type RunHosts, withStrictMode } from '@/lib/runs/hosts-port';
+import { Semaphore } from '@/lib/runs/semaphore';
+import type { StepContext } from '@/lib/runs/step-context';
+import { StepFailure } from '@/lib/runs/step-failure';
+import { writeOutput } from '@/lib/runs/write-output';
 import { getPlan } from '@/lib/store/plans';
-import { type RunHosts, withStrictMode } from './hosts-port';
-import { Semaphore } from './semaphore';
-import type { StepContext } from './step-context';
-import { StepFailure } from './step-failure';
-import { writeOutput } from './write-output';
 
 export const transferDeadlineMs = 48 * 3600_000;
 const progressMs = 30_000;
