@@ -3,6 +3,7 @@ import type { Translate } from '@/lib/plan/availability/words/translate';
 import type { Finding, FindingValues } from '@/lib/plan/finding';
 import { localizeFindingValues } from '@/lib/plan/finding-values';
 import { largestOffsetMs } from '@/lib/plan/hosts/clocks';
+import { installFixes, stateKeyOf } from '@/lib/plan/releases/install-fixes';
 import { checkGroups } from './check-groups';
 
 /** Translates full keys, such as `findings.plan.name.title`, and tests whether a key exists. */
@@ -78,7 +79,8 @@ export function findingText(t: Texts, finding: Pick<Finding, 'id' | 'values' | '
     const title = t(`${own}.title`, values);
     const several = t.has(`${own}.several`) ? t(`${own}.several`, values) : title;
     const skipped = id === 'preflight.incomplete' && values.checks ? `\n${skippedText(t, String(values.checks))}` : '';
-    return { title, several, detail: t(`${own}.detail`, values) + skipped };
+    const details = id === 'plan.update' ? { ...values, fixes: pendingFixesText(t, finding.values) } : values;
+    return { title, several, detail: t(`${own}.detail`, details) + skipped };
   }
   const several = textOf('title') || textOf('name') || id;
   const host = check === id ? undefined : (values.host ?? values.hosts);
@@ -87,6 +89,16 @@ export function findingText(t: Texts, finding: Pick<Finding, 'id' | 'values' | '
   if (found === null || needed === null) return { title, several, detail: t('findings.check.older', values) };
   const parts = { found: withoutStop(found), needed: withoutStop(needed), why };
   return { title, several, detail: t('findings.check.detail', parts), ...(why && { why }) };
+}
+
+/** One line per pending fix. A finding stored by an older release has no state for newer fixes. */
+function pendingFixesText(t: Texts, values: FindingValues): string {
+  return installFixes
+    .map((fix) => {
+      const state = values[stateKeyOf(fix)] ?? 'no';
+      return state === 'no' ? '' : `\n• ${t(`findings.plan.update.fixes.${fix}`, { ...values, state })}`;
+    })
+    .join('');
 }
 
 /** Maximum number of skipped checks to list. An unreachable host has about a hundred. */

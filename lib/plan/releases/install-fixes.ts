@@ -18,3 +18,6 @@ export const installFixes = [
 ] as const;
 
 export type InstallFix = (typeof installFixes)[number];
+
+/** The name of the value that holds a fix's state in the finding `plan.update`. */
+export const stateKeyOf = (fix: InstallFix): string => fix.replaceAll('-', '_');

@@ -43,7 +43,7 @@ test('no messages remain for removed rules or fixes', () => {
       typeof value === 'string' ? [prefix] : paths(value, prefix ? `${prefix}.${key}` : key),
     );
   for (const { plan, fixes } of [en, zh]) {
-    expect([...new Set(paths(plan, 'plan'))].sort()).toEqual([...withTexts].sort());
+    expect([...new Set(paths(plan, 'plan'))].sort()).toEqual([...withTexts, 'plan.update.fixes'].sort());
     expect(Object.keys(fixes as Texts).sort()).toEqual(fixIds.sort());
   }
 });

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { type Texts, textsOf } from '@/lib/i18n/messages';
+import { type Texts as FindingTexts, findingText } from '@/lib/preflight/finding-text';
 import { changesOf } from '../changes/changes';
+import type { FindingValues } from '../finding';
 import { findingsOf } from '../findings';
 import { applyFix } from '../fixes/apply-fix';
 import { installFixes } from '../releases/install-fixes';
@@ -27,6 +29,11 @@ const earlier = (edit: Edit = () => {}) =>
 
 const findingOf = (plan: Plan, installedFixes: readonly string[] | null = [], installed: Plan | null = plan) =>
   findingsOf({ plan, facts: {}, bundle: null, installed, installedFixes }).find(({ id }) => id === 'plan.update');
+
+function detailOf(language: 'en' | 'zh', values: FindingValues): string {
+  const t = strictTranslator(language, textsOf(language)) as FindingTexts;
+  return findingText(t, { id: 'plan.update', hosts: [], values }).detail;
+}
 
 function fixed(plan: Plan, installedFixes: string[] = []): Plan {
   const finding = findingOf(plan, installedFixes);
@@ -57,9 +64,13 @@ describe('plan.update', () => {
     expect(severity).toBe('warn');
     expect(Object.keys(values).filter((key) => values[key] === 'no')).toEqual(omitted);
     for (const language of ['en', 'zh'] as const) {
-      const t = strictTranslator(language, textsOf(language).findings as Texts);
-      expect(t('plan.update.detail', values).match(/•/g)).toHaveLength(installFixes.length - omitted.length);
+      expect(detailOf(language, values).match(/•/g)).toHaveLength(installFixes.length - omitted.length);
     }
+  });
+
+  test('a finding stored by an older release lists only the fixes that it knows', () => {
+    const detail = detailOf('en', { count: 1, unset: 1, application_failover: 'unset' });
+    expect(detail.match(/•.*/g)).toEqual([expect.stringContaining('Requires kubernetes.applicationFailoverSeconds')]);
   });
 
   test('reports no update before the first install completes or once all fixes are applied', () => {
@@ -83,10 +94,9 @@ describe('plan.update', () => {
   });
 
   test.each(['en', 'zh'] as const)('the %s update message mentions that BuildKit isn’t preloaded', (language) => {
-    const t = strictTranslator(language, textsOf(language).findings as Texts);
     const told = [undefined, 'images', 'dockerfile', 'source'].map((preload) => {
       const { values = {} } = findingOf(earlier(({ rainbond }) => Object.assign(rainbond, { preload }))) ?? {};
-      return t('plan.update.detail', values).includes('BuildKit');
+      return detailOf(language, values).includes('BuildKit');
     });
     expect(told).toEqual([true, true, false, false]);
   });

@@ -10,7 +10,7 @@ import { redirectedClassOf } from '../rainbond/application-volumes';
 import { limitsBuildCache } from '../rainbond/build-cache';
 import { consoleTlsOf } from '../rainbond/console-tls';
 import { assumedInternetAccess, internetAccessOf } from '../rainbond/internet-access';
-import { type InstallFix, installFixes } from '../releases/install-fixes';
+import { type InstallFix, installFixes, stateKeyOf } from '../releases/install-fixes';
 import { type RuleContext, rule } from '../rule';
 import { type Plan, rainbondSchema } from '../schema';
 
@@ -93,7 +93,7 @@ export const planUpdate = rule('plan.update', 'kubernetes', (context) => {
   if (missing.length === 0) return [];
   const unset = missing.filter((id) => lacksField(context.plan, id));
   const stateOf = (id: InstallFix) => (unset.includes(id) ? 'unset' : missing.includes(id) ? 'yes' : 'no');
-  const states = Object.fromEntries(installFixes.map((id) => [id.replaceAll('-', '_'), stateOf(id)]));
+  const states = Object.fromEntries(installFixes.map((id) => [stateKeyOf(id), stateOf(id)]));
   const added = unset.includes('builds') && canAddBuildKit(context.plan);
   const buildkit = !added && (preloadOf(context.plan) ?? 'images') === 'images' ? 'missing' : 'preloaded';
   return [
