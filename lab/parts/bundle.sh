@@ -206,7 +206,7 @@ make_bundle() {
   mirror_files "$restic" "$to" '-name restic_*'
   mirror_files "$packages" "$to/packages/debian-$debian" '-name *.deb'
   # every host imports them: only where something is set up with them
-  [[ -z $real && ${2:-} != mysql || ${2:-} =~ ^(longhorn|nfs)$ ]] || mysql=$(make_mysql "$base")/images
+  if [[ ${2:-} =~ ^(mysql|longhorn)$ || -n $real && ${2:-} != nfs ]]; then mysql=$(make_mysql "$base")/images; fi
   mirror_files "${mysql:-$to/packages}" "$to/images" '-name mysql-*'
   mirror_files "${provisioner:-$to/packages}" "$to/images" '-name nfs-*.tar.zst'
   mirror_files "${storage:-$to/packages}" "$to" '( -path ./rook/* -o -path ./longhorn/* -o -name ceph-*.tar.zst -o -name longhorn-*.tar.zst )'

@@ -19,9 +19,9 @@ printf 'S:$id\nI:1\nG:systemd\n' > /run/udev/data/b$numbers
 D
 }
 
-add_disk() {
+add_disk() { # NODE [SIZE]
   ! is_vm "$1" || die "$1 is a virtual machine: only containers get a disk"
-  truncate -s 20G "$dir/hosts/$1/spare-disk"
+  truncate -s ">${2:-20G}" "$dir/hosts/$1/spare-disk"
   attach_disk "$1"
   [ "$(state_of "$1")" = off ] || ssh_to root "$(address "$1")" sh /.lab/disk
 }

@@ -11,6 +11,10 @@ missing_packages() {
   for t in $tools; do command -v "${t%=*}" > /dev/null || echo "${t#*=}"; done | sort -u
 }
 
+install_on_machine() { # PACKAGE...
+  { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends -o DPkg::Lock::Timeout=300 "$@"; } < /dev/null > "$dir/doctor.log" 2>&1
+}
+
 # has FEATURE: yes, no, or unknown when this machine does not let us ask
 kernel_has() {
   case $1 in
@@ -44,8 +48,7 @@ doctor() {
   if [ -n "$packages" ] && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
     say packages "installing $packages"
     # shellcheck disable=SC2086
-    { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends $packages; } < /dev/null > "$dir/doctor.log" 2>&1 ||
-      say packages "apt-get failed, see $dir/doctor.log"
+    install_on_machine $packages || say packages "apt-get failed, see $dir/doctor.log"
     packages=$(missing_packages | paste -sd' ')
   fi
   if [ -z "$packages" ]; then say packages ok; else say packages "MISSING: install $packages"; rc=1; fi

@@ -27,14 +27,14 @@ mysql_root() { # ROOT BASE MYSQL HAPROXY
     # MySQL looks for its own libraries in ../lib. Some have the same names as Debian's, which HAProxy needs.
     if [[ $file == "$mysql"/* ]]; then cp -L "$file" "$r/usr/lib/$name"; else cp -L "$file" "$r$libs/$name"; fi
   done
-  printf 'root:x:0:0:root:/:/bin/sh\nmysql:x:999:999::/:/bin/false\n' > "$r/etc/passwd"
-  printf 'root:x:0:\nmysql:x:999:\n' > "$r/etc/group"
+  printf 'root:x:0:0:root:/:/bin/sh\nmysql:x:999:999::/:/bin/false\nhaproxy:x:99:99::/:/bin/false\n' > "$r/etc/passwd"
+  printf 'root:x:0:\nmysql:x:999:\nhaproxy:x:99:\n' > "$r/etc/group"
   rm -rf "$all"
 }
 
 # make_mysql BASE: prints a folder with images/, made once
 make_mysql() {
-  local base=$1 id out t haproxy
+  local base=$1 id out t haproxy config
   haproxy=$(packages_folder "$base" haproxy haproxy)
   id=$( { echo "$haproxy"; cat "$here/parts/mysql.sh"; } | sha256sum | cut -c1-12)
   out=$cache/mysql-images-$id
@@ -50,8 +50,10 @@ make_mysql() {
       > "$cache/mysql.log" 2>&1 < /dev/null || { rm -rf "$t"; die "micromamba cannot install $mysql_packages, see $cache/mysql.log"; }
     mysql_root "$t/root" "$base" "$t/mysql" "$haproxy"
     pack "$t/root" > "$t/layer.tar"
-    printf 'docker.io/lab/%s\n' mysql:8.4 haproxy:3.2 |
-      add_image "$t/layer.tar" "$t/stage" '{"Env": ["PATH=/usr/sbin:/usr/bin"], "Labels": {"slipway.lab": "MySQL 8.4 of conda-forge and HAProxy 2.6 of Debian"}}'
+    config='{"Env": ["PATH=/usr/sbin:/usr/bin"], "Labels": {"slipway.lab": "MySQL 8.4 of conda-forge and HAProxy 2.6 of Debian"}}'
+    add_image "$t/layer.tar" "$t/stage" "$config" <<< docker.io/library/mysql:8.4
+    # The user and the stop signal are those of the published image.
+    add_image "$t/layer.tar" "$t/stage" "$(jq -c '. + {User: "haproxy", StopSignal: "SIGUSR1"}' <<< "$config")" <<< docker.io/library/haproxy:3.2
     pack_images "$t/stage" "$t/out/images/mysql-group.tar.zst"
     mv -T "$t/out" "$out" 2> /dev/null || [ -d "$out" ] || die "cannot write $out"
     rm -rf "$t"

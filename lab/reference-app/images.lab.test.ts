@@ -53,6 +53,13 @@ async function kill(child: ChildProcess): Promise<void> {
   await once(child, 'exit');
 }
 
+const client =
+  (address: string) =>
+  async (at: string, method = 'GET') => {
+    const response = await fetch(`http://${address}${at}`, { method });
+    return `${response.status} ${await response.text()}`;
+  };
+
 const newVolume = (setup: string) => shell(`cd postgres/var/lib/postgresql; rm -rf data; ${setup}`);
 const startDatabase = () =>
   run('postgres', ['-h', '127.0.0.1'], ['POSTGRES_PASSWORD=secret', `PGPORT=${databasePort}`]);
@@ -71,10 +78,7 @@ test('PostgreSQL starts in an empty 0777 folder, and committed orders survive a 
 }, async () => {
   newVolume('mkdir -m 777 data');
   const address = `127.0.0.1:${await freePort()}`;
-  const ask = async (at: string, method = 'GET') => {
-    const response = await fetch(`http://${address}${at}`, { method });
-    return `${response.status} ${await response.text()}`;
-  };
+  const ask = client(address);
   const expectOrders = (ids: string) =>
     vi.waitFor(async () => expect(await ask('/cgi-bin/orders')).toBe(`200 ${ids}`), {
       timeout: 120_000,
@@ -91,4 +95,19 @@ test('PostgreSQL starts in an empty 0777 folder, and committed orders survive a 
   expect(await ask('/')).toBe('200 Reference application\n');
   startDatabase();
   await expectOrders('0\n7');
+});
+
+test('with ORDERS_FOLDER, the web component lists the orders of all pods, and reports a failed write', async () => {
+  shell('mkdir -m 777 web/data');
+  const address = `127.0.0.1:${await freePort()}`;
+  const ask = client(address);
+  run('web', ['-p', address], ['ORDERS_FOLDER=/data']);
+  await expect.poll(() => ask('/cgi-bin/orders')).toBe('200 ');
+  shell('echo 9 > web/data/another-pod.orders');
+  for (const id of [10, 7]) expect(await ask(`/cgi-bin/orders?${id}`, 'POST')).toBe(`200 ${id}`);
+  expect(await ask('/cgi-bin/orders')).toBe('200 7\n9\n10');
+
+  shell('chmod 000 web/data/*');
+  expect(await ask('/cgi-bin/orders?11', 'POST')).toMatch(/^500 .*Permission denied/);
+  expect(await ask('/cgi-bin/orders')).toMatch(/^500 /);
 });

@@ -41,6 +41,8 @@ var applicationRoutes = []consoleRoute{
 	})},
 	{"PUT " + componentPath + "ports/(\\d+)", false, changing(openPort)},
 	{"POST " + componentPath + "deploy", false, changing(deploy)},
+	{"POST " + componentPath + "stop", false, sending("/v2/stop")},
+	{"POST " + componentPath + "start", false, sending("/v2/scale")},
 	{"GET " + componentPath + "ports", false, inTeam(func(r *request) object {
 		c, domains := r.component(), []any{}
 		if host := str(c, "host"); host != "" {
@@ -86,6 +88,14 @@ func changing(change func(*request, object)) func(*request) object {
 		change(r, c)
 		spec, _ := json.Marshal(c)
 		r.sql("UPDATE tenant_service SET spec = ? WHERE service_alias = ?", string(spec), r.parts[1])
+		return bean(object{})
+	})
+}
+
+// sending passes the unchanged component to the region.
+func sending(path string) func(*request) object {
+	return inTeam(func(r *request) object {
+		r.mustCallRegion(507, "component error", "POST", path, r.component())
 		return bean(object{})
 	})
 }

@@ -32,6 +32,10 @@ func workloadsOf(c object) string {
 func regionAPI(mux *http.ServeMux, k *kube) {
 	handle(mux, "/v2/build", func(_ *http.Request, c object) (object, error) { return enqueue("builder", c) })
 	handle(mux, "/v2/scale", func(_ *http.Request, c object) (object, error) { return enqueue("worker", c) })
+	handle(mux, "/v2/stop", func(_ *http.Request, c object) (object, error) {
+		c["stop"] = true
+		return enqueue("worker", c)
+	})
 	handle(mux, "/v2/state", func(_ *http.Request, c object) (object, error) {
 		return call(&http.Client{Timeout: 5 * time.Second}, "POST", "http://rbd-worker:6535/state", c)
 	})
@@ -58,11 +62,15 @@ func runWorker(k *kube) {
 	handle(mux, "/state", func(_ *http.Request, c object) (object, error) { return stateOf(k, c) })
 	listen(6535, mux)
 	consume("worker", 6369, "/worker/health", func(c object) error {
-		if c["delete"] != true {
+		if c["delete"] != true && c["stop"] != true {
 			return start(k, c)
 		}
 		own := "?labelSelector=service_id=" + str(c, "id")
-		return errors.Join(k.remove(workloadsOf(c)+own), k.remove(within(core, c, "services")+own), k.remove(within(core, c, "persistentvolumeclaims")+own))
+		err := errors.Join(k.remove(workloadsOf(c)+own), k.remove(within(core, c, "services")+own))
+		if c["stop"] == true {
+			return err
+		}
+		return errors.Join(err, k.remove(within(core, c, "persistentvolumeclaims")+own))
 	})
 }
 
