@@ -20,7 +20,7 @@ import { type LabFacts, lab } from './testing/lab';
 import { saveScreenshot } from './testing/looks';
 import { moveVipsAndPrimaryTo, startWriters } from './testing/lost-host';
 import { exportedPlan } from './testing/model';
-import { tagMysqlImages, waitForMysqlGroup } from './testing/mysql';
+import { waitForMysqlGroup } from './testing/mysql';
 import { startWithTypedName } from './testing/operations';
 import { livePods } from './testing/placement';
 import {
@@ -69,7 +69,6 @@ test.beforeAll(async ({ browser }) => {
   await install(page);
   plan = planAddress(page);
   console.log(`SLIPWAY_E2E_PLAN=${plan} SLIPWAY_DATA=${running.dataDir}`);
-  await tagMysqlImages(facts.hosts);
   await storageForRainbond();
   await lowerCpuRequests();
   await waitForRainbondInstall(page, 30);

@@ -1,20 +1,20 @@
 import { expect, type Page, test } from '@playwright/test';
 import { reopenPlatform, savePlatformForReuse } from './recovery/kept';
 import { testSnapshotBackups } from './recovery/snapshot-backup';
+import { newHosts } from './template/hosts';
 import { type RunningConsole, startConsole } from './testing/console';
-import { allowForEmulation, applyOverrides, retryingTimeouts } from './testing/emulated';
 import {
   createOwner,
   field,
   install,
   openStep,
   planAddress,
-  planForMachines,
+  planWithWorkers,
   review,
   waitForSave,
 } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
-import { becomesHealthy, deleteReplica, longhorn, ofVolume, volumeOf, workers } from './testing/longhorn';
+import { becomesHealthy, deleteReplica, longhorn, ofVolume, volumeOf } from './testing/longhorn';
 import { screenshotVariants } from './testing/looks';
 import { expectAsModelled } from './testing/model';
 import { reviewRemoval, startRemoval } from './testing/operations';
@@ -23,13 +23,15 @@ import { expectRunSuccess } from './testing/run-log';
 import { statefulWriter } from './testing/stateful-writer';
 import { claim, expectStorageStatus, slowPollOptions, startReader, volumeWriterClient } from './testing/volume-writer';
 
-/** Tests real Longhorn with the kernel's iSCSI and NFS clients on two virtual machine workers. */
+/** Tests real Longhorn without Rainbond, with two replicas on two workers. node1 is the control plane. */
 test.describe.configure({ mode: 'serial', timeout: 60 * 60_000 });
 test.skip(!process.env.LAB_LONGHORN, 'runs as a scenario: see e2e/scenarios.ts');
 
 /** The plan URL of a cluster left running by SLIPWAY_E2E_KEEP. If set, the initial install is skipped. */
 const kept = process.env.SLIPWAY_E2E_PLAN;
 const installTest = kept ? test.skip : test;
+
+const workers = ['node2', 'node3'];
 
 let facts: LabFacts;
 let running: RunningConsole;
@@ -49,8 +51,7 @@ test.beforeAll(async ({ browser }) => {
   }
   await lab.run('bundle', 'standin', 'longhorn');
   await lab.run('down');
-  await Promise.all([lab.run('up', 'node1'), lab.run('vm', '--images', ...workers)]);
-  facts = await lab.facts(3);
+  facts = await newHosts('node1', ...workers);
   running = await startConsole();
   page = await browser.newPage();
   await createOwner(page, running.ownerLink);
@@ -64,24 +65,21 @@ async function started(): Promise<void> {
   await install(page);
 }
 
-const installed = () =>
-  retryingTimeouts(page, () => expectRunSuccess(page, page.getByText('Kubernetes is running on 3 nodes'), 55 * 60_000));
+const installed = () => expectRunSuccess(page, page.getByText('Kubernetes is running on 3 nodes'));
 const healthy = async () => becomesHealthy(await volumeOf('written'));
 const servedBy = async () => ofVolume(await volumeOf('written'), '.status.currentNodeID');
 const nothingLost = () =>
   expect.poll(() => volumeWriterClient(other).lostFor(server).catch(String), slowPollOptions).toEqual([]);
 
 installTest('installs Longhorn and verifies it on both workers', async () => {
-  await planForMachines(page, facts);
+  await planWithWorkers(page, facts);
   plan = planAddress(page);
   console.log(`SLIPWAY_E2E_PLAN=${plan} SLIPWAY_DATA=${running.dataDir}`);
   await openStep(page, 'Storage');
   await choose(page, /^Storage$/, /^Longhorn/);
   await field(page, 'storage.replicas').fill('2');
   await waitForSave(page);
-  await allowForEmulation(page);
   await started();
-  await applyOverrides('emulated', 'longhorn');
   await installed();
   await statefulWriter.prepare();
   await expectStorageStatus(page, plan, 'Up');
@@ -160,7 +158,7 @@ test('the restarted host resyncs and reads all acknowledged data', async () => {
 });
 
 test('reports a missing replica on a wiped disk, and another install repairs it', async () => {
-  await lab.ssh(server, 'rm -rf /var/lib/longhorn/{longhorn-disk.cfg,replicas}; sync');
+  await lab.ssh(server, 'rm -rf /var/lib/longhorn/{longhorn-disk.cfg,replicas}; sync -f /var/lib/longhorn');
   await lab.run('kill', server);
   await lab.run('start', server);
   await expectStorageStatus(page, plan, 'A replica is missing: default/written');
@@ -188,13 +186,9 @@ test('removing a host moves a volume’s only replica first and deletes the Long
   await longhorn(`patch volumes.longhorn.io ${volume} --type merge -p '{"spec": {"numberOfReplicas": 1}}'`);
   await deleteReplica(volume, other);
   await lab.kubectl('node1', `delete deployment reader-${server} --ignore-not-found`);
-  // A busy emulated host can miss the review's SSH timeout.
-  await expect(async () => {
-    await reviewRemoval(page, plan, server);
-    expect(await page.getByText(`${server} can’t be reached over SSH`).count()).toBe(0);
-  }).toPass(slowPollOptions);
+  await reviewRemoval(page, plan, server);
   await expect(page.getByText(/instance-manager-.* is evicted when its operator allows it/)).toBeVisible();
-  // The lab runs one attacher and one provisioner. If they are on this host, their budgets allow no eviction.
+  // If all attachers or provisioners are on this host, their budgets allow no eviction.
   const blocked = await page.getByText(/PodDisruptionBudget \S+ requires all/).allTextContents();
   expect(blocked.filter((line) => !/PodDisruptionBudget csi-(attacher|provisioner) /.test(line))).toEqual([]);
   await expect(page.getByText(`can be used only on ${server}`)).toHaveCount(0);

@@ -15,7 +15,7 @@ import {
 import { type LabFacts, lab } from './testing/lab';
 import { screenshotVariants } from './testing/looks';
 import { expectAsModelled, measureWritePause } from './testing/model';
-import { startCommitting, tagMysqlImages, whilePoweredOff } from './testing/mysql';
+import { startCommitting, whilePoweredOff } from './testing/mysql';
 import { startWithTypedName } from './testing/operations';
 import { choose } from './testing/rainbond';
 import { expectRunSuccess } from './testing/run-log';
@@ -125,7 +125,6 @@ test('installs the MySQL pair from the editor', async () => {
   await screenshotVariants(page, 'lab-mysql-pair-form', () => expect(page.getByRole('checkbox').first()).toBeVisible());
   await review(page);
   await install(page);
-  await tagMysqlImages(facts.hosts);
   await expectRunSuccess(page, page.getByText('Kubernetes is running on 3 nodes'));
   await whole('node1', 'node2');
 });
@@ -179,7 +178,6 @@ test('losing the replica blocks commits until the primary runs alone, and a new 
   await replaceAcceptedHostKey(page, facts, 'node2');
   await review(page);
   await install(page);
-  await tagMysqlImages(facts.hosts);
   await expectRunSuccess(page, page.getByText('Kubernetes is running on 3 nodes'));
   await whole('node1', 'node2');
 });

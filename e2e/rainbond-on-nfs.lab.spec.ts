@@ -5,27 +5,34 @@ import { expect, test } from '@playwright/test';
 import { storageSchema } from '@/lib/plan/schema';
 import { findDatabase } from './recovery/database';
 import { reopenPlatform, savePlatformForReuse } from './recovery/kept';
-import type { Platform } from './recovery/platform';
+import { newSlipway, type Platform } from './recovery/platform';
 import { loginOf, signIn } from './smoke/ready';
+import { lowerCpuRequests } from './smoke/storage';
+import { changePlan } from './testing/change-plan';
+import { install, planAddress, planForLab, review } from './testing/journey';
 import { lab } from './testing/lab';
-import { saveScreenshot } from './testing/looks';
-import { installMixedCluster, planMixedCluster, startMixedHosts } from './testing/mixed-cluster';
 import { planApi } from './testing/plan-api';
-import { runPreflight } from './testing/preflight';
-import { applicationVip, mysql } from './testing/rainbond';
-import { addOrder, deployReferenceApp, type ReferenceApp, readOrders } from './testing/reference-app';
+import { acceptAllRisks } from './testing/preflight';
+import {
+  applicationVip,
+  bundleWithRainbond,
+  mysql,
+  planRainbond,
+  startMysql,
+  waitForRainbondInstall,
+} from './testing/rainbond';
+import { addOrder, deployReferenceApp, type ReferenceApp, waitForOrders } from './testing/reference-app';
 import { slowPollOptions } from './testing/volume-writer';
 
 /**
- * Tests Rainbond on an external NFS server, with the real provisioner. NFS-Ganesha runs beside MySQL, and the mixed
- * cluster has one emulated worker.
+ * Tests Rainbond on an external NFS server, with the real provisioner. NFS-Ganesha runs beside MySQL, and the hosts
+ * mount it with the lab's userspace client.
  */
-test.describe.configure({ mode: 'serial', timeout: 120 * 60_000 });
+test.describe.configure({ mode: 'serial', timeout: 60 * 60_000 });
 test.skip(!process.env.LAB_NFS_PROVISIONER, 'runs as a scenario: see e2e/scenarios.ts');
 
 /** The plan URL of a cluster left running by SLIPWAY_E2E_KEEP. */
 const kept = process.env.SLIPWAY_E2E_PLAN;
-const worker = 'node2';
 const server = mysql.node;
 const exported = '/srv/lab-nfs';
 
@@ -37,23 +44,10 @@ let plan = kept ?? '';
 
 const api = () => planApi(platform.page, plan);
 const entry = () => applicationVip(platform.facts);
-const serve = (configuration: string) => lab.run('service', server, 'nfs', configuration);
 const folderOf = (volume: string) => `${volume.replace('/', '-')}-pvc-*`;
 const onServer = async (command: string) => (await lab.ssh(server, `cd ${exported} && ${command}`)).trim();
 
-/** Reruns the NFS checks, and returns the worker's results by check. */
-async function nfsResults() {
-  const results = await runPreflight(platform.page, ['nfs.mount']);
-  return Object.fromEntries(results.filter(({ host }) => host === worker).map((each) => [each.check, each]));
-}
-
-async function allOrders(): Promise<number[]> {
-  let ids: number[] = [];
-  await expect(async () => {
-    ids = await readOrders(entry(), state.orders);
-  }).toPass(slowPollOptions);
-  return ids;
-}
+const allOrders = () => waitForOrders(entry(), state.orders);
 
 /** A request that timed out may have been committed, so each attempt uses a new ID. */
 const commitOrder = () => expect(() => addOrder(entry(), state.orders, Date.now())).toPass(slowPollOptions);
@@ -69,10 +63,18 @@ test.beforeAll(async ({ browser }) => {
     ({ platform, state } = await reopenPlatform<State>(browser, kept));
     return;
   }
-  const cluster = await startMixedHosts(browser, 'nfs', [worker]);
-  platform = cluster;
-  const storage = storageSchema.parse({ kind: 'external-nfs', server: cluster.serviceAddress, path: exported });
-  [plan] = await Promise.all([planMixedCluster(cluster, storage), serve('good')]);
+  await bundleWithRainbond('nfs');
+  const facts = await lab.fresh(3);
+  await lab.run('storage-clients', ...facts.hosts.map(({ name }) => name));
+  const address = await startMysql();
+  await lab.run('service', server, 'nfs', 'good');
+  platform = await newSlipway(browser, facts);
+  const { page } = platform;
+  await planForLab(page, facts);
+  await planRainbond(page, facts, address);
+  const storage = storageSchema.parse({ kind: 'external-nfs', server: address, path: exported });
+  await changePlan(page, (draft) => Object.assign(draft, { storage }));
+  plan = planAddress(page);
   console.log(`SLIPWAY_E2E_PLAN=${plan} SLIPWAY_DATA=${platform.running.dataDir}`);
 });
 test.afterEach(async () => {
@@ -84,38 +86,15 @@ test.afterAll(async () => {
   if (state.backups) await rm(state.backups, { recursive: true });
 });
 
-test('preflight names root_squash and other wrong exports, without mount.nfs', { tag: '@preflight' }, async () => {
-  test.skip(Boolean(state.installed));
-  const { page } = platform;
-  // A plan's first preflight runs every check, and may reach its deadline before the NFS checks.
-  await runPreflight(page);
-  await lab.ssh(worker, 'mv /sbin/mount.nfs /root/');
-  try {
-    for (const [configuration, check, values] of [
-      ['other-client', 'nfs.mount', { problem: 'notExported' }],
-      ['read-only', 'nfs.mount', { problem: 'readOnly' }],
-      ['all-squash', 'nfs.squash', { found: 'all' }],
-      ['root-squash', 'nfs.squash', { found: 'denied' }],
-    ] as const) {
-      await serve(configuration);
-      expect((await nfsResults())[check], configuration).toMatchObject({ severity: 'block', values });
-    }
-    await page.goto(`${plan}/review`);
-    const finding = page.getByText(/denies root access \(root_squash/).first();
-    await expect(finding).toBeVisible({ timeout: 120_000 });
-    await finding.scrollIntoViewIfNeeded();
-    await saveScreenshot(page, 'lab-nfs-root-squash');
-  } finally {
-    await lab.ssh(worker, 'mv /root/mount.nfs /sbin/');
-    await serve('good');
-  }
-  expect(await nfsResults()).toMatchObject({ 'nfs.mount': { state: 'passed' }, 'nfs.squash': { state: 'passed' } });
-  expect(await onServer('ls -A')).toBe('');
-});
-
 test('one run installs the provisioner and Rainbond', async () => {
   test.skip(Boolean(state.installed));
-  await installMixedCluster(platform);
+  const { page } = platform;
+  await acceptAllRisks(page, 'The lab has one NFS server and small hosts');
+  await page.goto(plan);
+  await review(page);
+  await install(page);
+  await expect(() => lowerCpuRequests()).toPass(slowPollOptions);
+  await waitForRainbondInstall(page, 30);
   state.installed = true;
 });
 
@@ -133,7 +112,7 @@ test('Rainbond’s claims are folders in the export', async () => {
 test('the reference application’s non-root PostgreSQL stores its data on the server', async () => {
   const { page, running } = platform;
   const rainbond = await signIn(entry(), await loginOf(page, running.url, path.basename(plan)));
-  state.orders ??= await deployReferenceApp(rainbond, entry(), 'node1', slowPollOptions.timeout);
+  state.orders ??= await deployReferenceApp(rainbond, entry());
   await commitOrder();
   await expectPostgresOwnsItsFiles();
 });

@@ -27,7 +27,7 @@ import { offlineBundle } from './testing/lab-upstream';
 import { saveScreenshot } from './testing/looks';
 import { moveVipsAndPrimaryTo, startWriters } from './testing/lost-host';
 import { expectAsModelled } from './testing/model';
-import { startCommitting, tagMysqlImages, waitForMysqlGroup, whilePoweredOff } from './testing/mysql';
+import { startCommitting, waitForMysqlGroup, whilePoweredOff } from './testing/mysql';
 import { reviewRemoval, startRemoval, startWithTypedName } from './testing/operations';
 import { placeOnePod } from './testing/placement';
 import {
@@ -136,7 +136,7 @@ test('installs Rainbond and passes all verification steps', async () => {
   test.setTimeout((mostMinutes + 45) * 60_000);
   await review(page);
   const pressed = await install(page);
-  await (onCeph ? tagMysqlImages(facts.hosts).then(applyCephOverrides) : storageForRainbond());
+  await (onCeph ? applyCephOverrides() : storageForRainbond());
   await lowerCpuRequests();
   await waitForRainbondInstall(page, mostMinutes);
   const seconds = (Date.now() - pressed) / 1000;
@@ -329,7 +329,6 @@ test('a replacement host joins and clones the databases from the other members',
   await saveScreenshot(page, 'lab-add-gateway-en-light');
   await whileUsed('a gateway joins', async () => {
     await install(page);
-    if (onCeph) await tagMysqlImages([successor]);
     await waitForRainbondInstall(page, 20);
   });
   facts = { ...facts, hosts: [...facts.hosts.filter(({ name }) => name !== lostName), successor] };

@@ -40,7 +40,7 @@ const longhorn = [
   'lib/modules/storage/longhorn/**',
   'lib/runbook/golden/{first-template/out/longhorn*,scripts/modules/storage/longhorn/**}',
 ];
-const mixedCluster = ['e2e/testing/mixed-cluster.ts', 'lab/overrides/{emulated,mixed-cluster}.yaml'];
+const storageClients = ['lab/storage-clients/{*.c,*.h,host/*}', 'lab/parts/storage-clients.sh'];
 /** Under emulation, installing the client's dependencies takes eight minutes. */
 const withNfsClient = { LAB_VM_PACKAGES: 'nfs-common' };
 
@@ -435,33 +435,53 @@ export const scenarios: Scenario[] = [
     minutes: 45,
   },
   {
-    name: 'longhorn',
-    about: 'Longhorn in virtual machines',
-    command: spec('longhorn'),
-    env: withNfsClient,
+    name: 'template',
+    about:
+      'the first template on Longhorn: each host killed under writes, one cut off, ten volumes, all hosts lost and restored',
+    command: spec('template'),
     needs: ['longhorn'],
-    minutes: 60,
+    minutes: 100,
+    golden: ['first-template'],
+    paths: [...longhorn, ...storageClients, 'e2e/template/**', 'lab/parts/template-size.sh'],
+  },
+  {
+    name: 'longhorn',
+    about: 'Longhorn with two replicas: snapshot backups, a lost host, a wiped disk, a power cut, a removed host',
+    command: spec('longhorn'),
+    needs: ['longhorn'],
+    minutes: 30,
     paths: [...longhorn, ...snapshotBackups],
   },
   {
     name: 'rainbond-on-longhorn',
-    about: 'Rainbond and an application with their volumes on Longhorn, in containers and virtual machines',
+    about: 'the first template without host failures: Rainbond’s claims, trimming, a rebuilt replica, moved volumes',
     command: spec('rainbond-on-longhorn'),
+    needs: ['longhorn'],
+    minutes: 20,
+    paths: longhorn,
+  },
+  {
+    name: 'kernel-clients',
+    about: 'the kernel’s NFS and iSCSI clients in a virtual machine: wrong exports in preflight, and a Longhorn volume',
+    command: spec('kernel-clients'),
     env: withNfsClient,
     needs: ['longhorn'],
-    minutes: 60,
-    paths: [...longhorn, ...mixedCluster, 'lab/overrides/longhorn.yaml'],
+    minutes: 20,
+    paths: [
+      'lib/modules/storage/longhorn/host.ts',
+      'lib/modules/storage/external-nfs/checks{.ts,/**}',
+      'lab/overrides/emulated.yaml',
+      'lab/services/nfs',
+    ],
   },
   {
     name: 'rainbond-on-nfs',
-    about:
-      'wrong exports in preflight; Rainbond and the reference application on external NFS; a volume’s backup and restore',
+    about: 'Rainbond and the reference application on external NFS; a volume’s backup and restore',
     command: spec('rainbond-on-nfs'),
-    env: withNfsClient,
     needs: ['nfs-provisioner'],
-    minutes: 25,
+    minutes: 15,
     golden: ['external-nfs'],
-    paths: [...mixedCluster, 'lib/modules/storage/external-nfs/checks{.ts,/**}', 'lab/services/nfs'],
+    paths: [...storageClients, 'lab/services/nfs'],
   },
   {
     name: 'nfs',

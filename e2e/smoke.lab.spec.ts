@@ -140,7 +140,7 @@ installTest('creates a plan from the template with three hosts, two VIPs and no 
   await saveScreenshot(page, 'lab-editor-rainbond-en-light');
   await openStep(page, 'Storage');
   await expect(page.getByRole('radio', { name: /^Longhorn/ })).toBeChecked();
-  // Longhorn can't run on container hosts, so use a folder shared by all hosts.
+  // CI lacks Longhorn's images, so use a folder shared by all hosts.
   await choose(page, /^Storage$/, /^Existing StorageClass/);
   await field(page, 'storage.name').fill(sharedClass);
   await waitForSave(page);

@@ -19,7 +19,6 @@ import {
   waitForSave,
 } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
-import { tagMysqlImages } from './testing/mysql';
 import { acceptLabKernel } from './testing/preflight';
 import {
   applicationVip,
@@ -165,7 +164,6 @@ test('steps 5 and 6: installs within five clicks and reaches the Rainbond consol
   console.log(`clicks after the dialog: ${clicks.join(', ')}`);
   // One click for the host keys, one for Install, and two for the optional visit to the editor.
   expect(clicks).toHaveLength(4);
-  await tagMysqlImages(facts.hosts);
   await storageForRainbond();
   await lowerCpuRequests();
   const showLogin = control(label());

@@ -33,9 +33,9 @@ export type Runner = {
   print: (text: string) => void;
 };
 
-/** The specs that call `bundleWithRainbond`, directly or through `startMixedHosts`. */
+/** The specs that call `bundleWithRainbond`, directly or through `templateCluster`. */
 const takesRealRainbond =
-  /\/(smoke|real-rainbond|console-from-docker|disaster-recovery|drill|external-services|mysql-migration|rainbond-on-longhorn|rainbond-on-nfs|your-hosts|tutorial)\.lab\./;
+  /\/(smoke|template|bad-month|real-rainbond|console-from-docker|disaster-recovery|drill|external-services|mysql-migration|rainbond-on-longhorn|rainbond-on-nfs|your-hosts|tutorial)\.lab\./;
 
 /** Runs one scenario, and records it only if it passed. */
 export async function runScenario(

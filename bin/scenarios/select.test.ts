@@ -89,7 +89,7 @@ describe('scenario selection', () => {
   test.each(['longhorn', 'longhorn-host'])('selects the Longhorn scenarios when the step %s changes', (action) => {
     const page = `${golden}/first-template/out/${action}.txt`;
     expect(files).toContain(page);
-    expect(selected(page)).toEqual(expect.arrayContaining(['longhorn', 'rainbond-on-longhorn']));
+    expect(selected(page)).toEqual(expect.arrayContaining(['template', 'longhorn', 'rainbond-on-longhorn']));
   });
 
   test('selects a single scenario when a script shared by many steps changes', () => {

@@ -26,7 +26,7 @@ export const scenariosByChoice: Record<string, Record<string, string[]>> = {
   'kubernetes.distribution': { kubeadm: ['smoke'], existing: ['existing-operations'] },
   'kubernetes.flannelBackend': { vxlan: ['smoke'] },
   storage: {
-    longhorn: ['longhorn', 'rainbond-on-longhorn'],
+    longhorn: ['template', 'longhorn', 'rainbond-on-longhorn'],
     ceph: ['ceph', 'rainbond-on-ceph'],
     'nfs-server': ['nfs'],
     'storage-class': realRainbond,

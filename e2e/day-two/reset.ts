@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { openTab } from '../testing/cluster-page';
 import { install, review } from '../testing/journey';
 import { lab } from '../testing/lab';
-import { tagMysqlImages, waitForMysqlGroup } from '../testing/mysql';
+import { waitForMysqlGroup } from '../testing/mysql';
 import { backUpEtcd, startWithTypedName } from '../testing/operations';
 import { expectRunSuccess } from '../testing/run-log';
 import { type DayTwo, onAll } from './cluster';
@@ -13,10 +13,7 @@ async function installAgain({ page, plan, facts }: DayTwo): Promise<void> {
   await page.goto(plan);
   await review(page);
   await install(page);
-  await Promise.all([
-    tagMysqlImages(facts.hosts),
-    expectRunSuccess(page, page.getByText('Kubernetes is running on 3 nodes')),
-  ]);
+  await expectRunSuccess(page, page.getByText('Kubernetes is running on 3 nodes'));
   await waitForMysqlGroup(facts);
 }
 

@@ -85,14 +85,17 @@ export async function deleteBackup(page: Page, id: string): Promise<void> {
 export async function slipwayFromBackup(
   browser: Browser,
   facts: Platform['facts'],
-  server: S3Login,
+  serverOrFolder: S3Login | string,
   key: string,
 ): Promise<Platform> {
   const platform = await newSlipway(browser, facts);
   const { page } = platform;
   await page.getByRole('link', { name: 'Restore from a backup' }).click();
   const form = page.getByRole('region', { name: 'Backup target' });
-  await fillS3(page, form, server);
+  if (typeof serverOrFolder === 'string') {
+    await form.getByRole('radio', { name: 'Folder' }).click();
+    await form.getByLabel('Folder on the Slipway server').fill(serverOrFolder);
+  } else await fillS3(page, form, serverOrFolder);
   await form.getByLabel('Recovery key').fill(key);
   await form.getByLabel('Source of restic').fill(facts.bundle);
   await form.getByRole('button', { name: 'Create plan from backup' }).click();

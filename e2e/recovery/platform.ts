@@ -21,7 +21,6 @@ import {
   waitForSave,
 } from '../testing/journey';
 import { type LabFacts, lab, labName } from '../testing/lab';
-import { tagMysqlImages } from '../testing/mysql';
 import { applicationVip, sharedClass, storageForRainbond, waitForRainbondInstall } from '../testing/rainbond';
 
 /**
@@ -85,10 +84,10 @@ export async function acceptHosts({ page, facts }: Platform): Promise<void> {
   await waitForSave(page);
 }
 
-/** Applies lab-specific image names, storage and CPU requests during the install. */
+/** Applies lab-specific storage and CPU requests during the install. */
 export async function applyLabInstallSetup({ facts }: Platform): Promise<void> {
   const node = firstNode(facts);
-  if (facts.hosts.length > 1) await Promise.all([tagMysqlImages(facts.hosts), storageForRainbond()]);
+  if (facts.hosts.length > 1) await storageForRainbond();
   const ready = () => lab.kubectl(node, 'get --raw /readyz').catch(() => '');
   await expect.poll(ready, { timeout: 15 * 60_000, intervals: [3000] }).toBe('ok');
   await lowerCpuRequests(node);

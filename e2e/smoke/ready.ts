@@ -53,6 +53,8 @@ export type RainbondConsole = {
   addComponent(application: number, spec: ComponentSpec): Promise<Component>;
   /** Requires the real Rainbond. */
   addSourceComponent(application: number, spec: SourceSpec): Promise<Component>;
+  /** Resolves when the console accepts the action. Stopping deletes a component's workload and keeps its claims. */
+  operate(alias: string, action: 'start' | 'stop'): Promise<unknown>;
   /** Returns the application names. */
   applications(): Promise<string[]>;
   /**
@@ -244,6 +246,8 @@ export async function signIn(entry: string, { user, password }: Login, consolePo
     createApplication,
     addComponent,
     addSourceComponent,
+    operate: (alias, action) =>
+      until(`${alias} to ${action}`, usualTimeoutMs, () => team('POST', `apps/${alias}/${action}`, {})),
     applications: async () => (await groups()).map(({ group_name }) => group_name),
     async deploy(name, { volume = true, timeoutMs = usualTimeoutMs, image = testImage, gateway = entry } = {}) {
       const server = await addComponent(await createApplication(name), {

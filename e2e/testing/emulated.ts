@@ -13,12 +13,10 @@ export const allowForEmulation = (page: Page) =>
     Object.assign(kubernetes, { metricsServer: false, applicationFailoverSeconds: 240 }),
   );
 
-/** Applies manifests from lab/overrides as soon as the Kubernetes API responds. */
-export async function applyOverrides(...names: string[]): Promise<void> {
-  for (const name of names) {
-    const policies = await readFile(`lab/overrides/${name}.yaml`, 'utf8');
-    await expect(() => lab.apply('node1', policies)).toPass(slowPollOptions);
-  }
+/** Applies lab/overrides/emulated.yaml as soon as the Kubernetes API responds. */
+export async function relaxLonghornTimeouts(): Promise<void> {
+  const policies = await readFile('lab/overrides/emulated.yaml', 'utf8');
+  await expect(() => lab.apply('node1', policies)).toPass(slowPollOptions);
 }
 
 /**

@@ -126,7 +126,7 @@ export async function checkHosts(page: Page): Promise<void> {
 }
 
 /** Checks all hosts, verifies the displayed fingerprints against their actual host keys, and accepts them. */
-async function acceptHostKeys(page: Page, facts: LabFacts): Promise<void> {
+export async function acceptHostKeys(page: Page, facts: LabFacts): Promise<void> {
   await checkHosts(page);
   const accept = page.getByRole('button', { name: `Accept all ${facts.hosts.length}` });
   await expect(accept).toBeVisible({ timeout: 120_000 });
@@ -234,12 +234,17 @@ export async function planForLab(page: Page, facts: LabFacts, name = 'lab'): Pro
   await overridesAndArtifacts(page, facts);
 }
 
-/** Like `planForLab`, but all hosts except node1 are workers on single-CPU virtual machines. */
-export async function planForMachines(page: Page, facts: LabFacts): Promise<void> {
+/** Like `planForLab`, but all hosts except node1 are only workers. */
+export async function planWithWorkers(page: Page, facts: LabFacts): Promise<void> {
   await planForLab(page, facts);
   await openStep(page, 'Hosts');
   const workers = facts.hosts.slice(1).map(({ name }) => [name, ['worker']]);
   await setRoles(page, { node1: ['control plane', 'etcd'], ...Object.fromEntries(workers) });
+}
+
+/** Like `planWithWorkers`, for workers on single-CPU virtual machines. */
+export async function planForMachines(page: Page, facts: LabFacts): Promise<void> {
+  await planWithWorkers(page, facts);
   await acceptRisk(page, 'Found: 1. Expected', 'Emulated machines are faster with one');
 }
 

@@ -28,6 +28,10 @@ export type LabFacts = {
 /** Returns a host's lab name (nodeN), regardless of its name in the plan. */
 export const labName = ({ address }: { address: string }) => `node${Number(address.split('.')[3]) - 10}`;
 
+/** Errors that occur before the API has received a request, so another host can repeat it. */
+const noApiAccess =
+  /ssh: connect to|kubectl: command not found|admin\.conf: no such file|Unable to connect|was refused/;
+
 /** Controls the lab hosts directly, without Slipway. */
 export const lab = {
   async run(...args: string[]): Promise<string> {
@@ -63,6 +67,19 @@ export const lab = {
   /** Runs kubectl on the host with admin.conf. */
   async kubectl(node: string, args: string): Promise<string> {
     return lab.ssh(node, `kubectl --kubeconfig /etc/kubernetes/admin.conf ${args}`);
+  },
+  /** Runs kubectl on the first host that is up and reaches the API, for tests in which any host may fail. */
+  async kubectlOnAnyHost(args: string): Promise<string> {
+    let failure: unknown = new Error('No lab host is up');
+    for (const node of (await lab.run('status')).match(/^\S+(?= +\S+ +up )/gm) ?? []) {
+      try {
+        return await lab.kubectl(node, args);
+      } catch (error) {
+        if (!noApiAccess.test(String(error))) throw error;
+        failure = error;
+      }
+    }
+    throw failure;
   },
   async apply(node: string, manifests: string): Promise<string> {
     return lab.kubectl(node, `apply -f - <<'YAML'\n${manifests}\nYAML`);

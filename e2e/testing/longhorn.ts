@@ -2,15 +2,13 @@ import { expect } from '@playwright/test';
 import { lab } from './lab';
 import { slowPollOptions } from './volume-writer';
 
-/** Shared helpers for the Longhorn specs. node1 is the control plane. */
+/** Shared helpers for the Longhorn specs. */
 
-export const workers = ['node2', 'node3'];
-
-export const longhorn = (args: string) => lab.kubectl('node1', `-n longhorn-system ${args}`);
+export const longhorn = (args: string) => lab.kubectlOnAnyHost(`-n longhorn-system ${args}`);
 
 /** @param claim a PVC name in the default namespace, or kubectl arguments that select the PVC */
 export const volumeOf = async (claim: string) =>
-  (await lab.kubectl('node1', `get pvc ${claim} --no-headers -o custom-columns=:.spec.volumeName`)).trim();
+  (await lab.kubectlOnAnyHost(`get pvc ${claim} --no-headers -o custom-columns=:.spec.volumeName`)).trim();
 
 export const ofVolume = (volume: string, path: string) =>
   longhorn(`get volumes.longhorn.io '${volume}' --ignore-not-found -o 'jsonpath={${path}}'`);

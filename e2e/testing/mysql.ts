@@ -21,15 +21,7 @@ export async function clusterWithMysql(page: Page, ownerLink: string, facts: Lab
   await waitForSave(page);
   await review(page);
   await install(page);
-  await tagMysqlImages(facts.hosts);
   await expectRunSuccess(page, page.getByText('Kubernetes is running on 3 nodes'), 25 * 60_000);
-}
-
-/** Gives the lab's images their upstream names. Call it for every new node as the install starts: the step `mysql-images` waits five minutes. */
-export async function tagMysqlImages(hosts: LabFacts['hosts']): Promise<void> {
-  const tag = (image: string) =>
-    `until ctr -n k8s.io images tag --force docker.io/lab/${image} docker.io/library/${image}; do sleep 2; done 2> /dev/null`;
-  await Promise.all(hosts.map((host) => lab.ssh(labName(host), `${tag('mysql:8.4')}; ${tag('haproxy:3.2')}`)));
 }
 
 /**

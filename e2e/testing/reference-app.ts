@@ -14,10 +14,12 @@ export type ReferenceApp = {
   web: string;
 };
 
+type Published = Pick<ReferenceApp, 'host'>;
+
 export const databasePod = 'orders-postgres-0';
 
 /** Pushes the images to Rainbond's registry, built-in or external. Returns a function that names them. */
-async function pushImages(entry: string, node: string): Promise<(name: string) => string> {
+export async function pushImages(entry: string, node: string, names: string[]): Promise<(name: string) => string> {
   const folder = (await lab.run('reference-app')).trim();
   const hub = await lab.kubectl(
     node,
@@ -26,8 +28,7 @@ async function pushImages(entry: string, node: string): Promise<(name: string) =
   const { domain, namespace, username, password }: Record<string, string> = JSON.parse(hub);
   const imageOf = (name: string) => [domain, namespace, `reference/${name}:1`].filter(Boolean).join('/');
   const url = `https://${domain === 'goodrain.me' ? entry : domain}`;
-  for (const name of ['postgres', 'web'])
-    await pushImage(url, `${username}:${password}`, `${folder}/${name}`, imageOf(name));
+  for (const name of names) await pushImage(url, `${username}:${password}`, `${folder}/${name}`, imageOf(name));
   return imageOf;
 }
 
@@ -44,7 +45,7 @@ export async function deployReferenceApp(
   node = 'node1',
   timeout = patiently.timeout,
 ): Promise<ReferenceApp> {
-  const imageOf = await pushImages(entry, node);
+  const imageOf = await pushImages(entry, node, ['postgres', 'web']);
   const password = 'reference';
   const application = await rainbond.createApplication('orders');
   const database = await rainbond.addComponent(application, {
@@ -81,32 +82,35 @@ export async function deployReferenceApp(
 }
 
 /** Resolves when the transaction is committed. */
-export async function addOrder(entry: string, { host }: ReferenceApp, id: number): Promise<void> {
+export async function addOrder(entry: string, { host }: Published, id: number): Promise<void> {
   const stored = await requestThroughGateway(entry, host, 'POST', `/cgi-bin/orders?${id}`);
   if (stored !== String(id)) throw new Error(`${host} stored '${stored}' instead of order ${id}`);
 }
 
-export async function readOrders(entry: string, { host }: ReferenceApp): Promise<number[]> {
+export async function readOrders(entry: string, { host }: Published): Promise<number[]> {
   return (await requestThroughGateway(entry, host, 'GET', '/cgi-bin/orders')).split('\n').filter(Boolean).map(Number);
 }
 
 const patiently = { timeout: 300_000, intervals: [1000] };
 
+/** Returns the orders as soon as the application responds. */
+export async function waitForOrders(entry: string, app: Published): Promise<number[]> {
+  let ids: number[] = [];
+  await expect(async () => {
+    ids = await readOrders(entry, app);
+  }).toPass(patiently);
+  return ids;
+}
+
 /** Commits orders with consecutive IDs starting at `first`. These IDs must not exist in the database yet. */
-export const startOrdering = (entry: string, app: ReferenceApp, first = 0): Writer =>
+export const startOrdering = (entry: string, app: Published, first = 0): Writer =>
   startContinuousWriter(250, {
     write: (id) =>
       addOrder(entry, app, first + id).then(
         () => true,
         () => false,
       ),
-    async collect() {
-      let ids: number[] = [];
-      await expect(async () => {
-        ids = await readOrders(entry, app);
-      }).toPass(patiently);
-      return ids.map((id) => id - first);
-    },
+    collect: async () => (await waitForOrders(entry, app)).map((id) => id - first),
   });
 
 /** The application's front page, which doesn't use the database. */

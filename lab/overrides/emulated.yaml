@@ -1,4 +1,4 @@
-# Probes and leader elections would time out in pods that run on emulated workers.
+# On an emulated worker, Longhorn's probes and leader elections would time out.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata: {name: lab-patient-probes}
@@ -6,9 +6,7 @@ spec:
   reinvocationPolicy: Never
   matchConstraints:
     resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
-    namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [longhorn-system, rbd-system]}]}
-  matchConditions:
-  - {name: emulated, expression: 'request.namespace == "longhorn-system" || object.metadata.?labels.name.orValue("") in ["rbd-hub", "minio", "rbd-monitor"]'}
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: longhorn-system}}
   mutations:
   - patchType: JSONPatch
     jsonPatch:
@@ -43,3 +41,41 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
 metadata: {name: lab-patient-probes}
 spec: {policyName: lab-patient-probes}
+---
+# Three of each helper would use all of the CPU.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: lab-one-of-each}
+spec:
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [deployments]}]
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: longhorn-system}}
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: '[JSONPatch{op: "add", path: "/spec/replicas", value: object.metadata.name in ["longhorn-ui", "csi-resizer", "csi-snapshotter"] ? 0 : 1}]'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: lab-one-of-each}
+spec: {policyName: lab-one-of-each}
+---
+# A shared volume's lease of 7 s would expire.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: lab-long-leases}
+spec:
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules: [{apiGroups: [coordination.k8s.io], apiVersions: [v1], operations: [CREATE], resources: [leases]}]
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: longhorn-system}}
+  matchConditions: [{name: of-a-volume, expression: 'object.metadata.name.startsWith("pvc-")'}]
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch: {expression: '[JSONPatch{op: "add", path: "/spec/leaseDurationSeconds", value: 35}]'}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: lab-long-leases}
+spec: {policyName: lab-long-leases}
