@@ -1,6 +1,7 @@
 #!/bin/bash
 # In the container of MySQL: an empty database where `folder` has none, and the folder of its socket.
 # shellcheck disable=SC2154
+trap 'exit 0' TERM # the first process of a container would ignore it, and then start MySQL
 if [ ! -d $folder/data ]; then
   # what a start that was cut off left behind holds nothing yet
   rm -rf $folder/new

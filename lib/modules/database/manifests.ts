@@ -135,7 +135,7 @@ function manifestText(
       }
     : { 'haproxy.cfg': proxyConfiguration(addresses, port, ':3306') };
   const proxyCommand = relayed
-    ? `[bash, -c, 'until [ -S ${relaySocket} ]; do sleep 0.2; done; exec haproxy -W -db -f /etc/slipway/haproxy.cfg']`
+    ? `[bash, -c, 'trap exit TERM USR1; until [ -S ${relaySocket} ]; do sleep 0.2; done; exec haproxy -W -db -f /etc/slipway/haproxy.cfg']`
     : '[haproxy, -W, -db, -f, /etc/slipway/haproxy.cfg]';
   const files = {
     'my.cnf': configuration(port) + own.settings,

@@ -6,7 +6,8 @@ exec perl -MIO::Socket::INET -e '
   my $server = IO::Socket::INET->new(LocalPort => $ENV{ROLE_PORT}, Listen => 128, ReuseAddr => 1) or die "port $ENV{ROLE_PORT}: $!\n";
   $SIG{ALRM} = sub { die };
   $SIG{PIPE} = "IGNORE";
-  $SIG{TERM} = sub { exit };
+  # The stop signal of the HAProxy image is USR1, and the first process of a container ignores signals without a handler.
+  $SIG{TERM} = $SIG{USR1} = sub { exit };
   while (1) {
     my $client = $server->accept or next;
     my $request = "";

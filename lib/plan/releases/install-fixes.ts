@@ -8,6 +8,7 @@ export const installFixes = [
   'new-volumes',
   'open-files',
   'mysql-image',
+  'mysql-stop',
   'gateway-failover',
   'application-failover',
   'builds',

@@ -48,7 +48,11 @@ describe('plan.update', () => {
       (plan) => delete plan.adminNetworks,
       ['ipv6_isolation', 'protection_watch', 'rainbond_plugins'],
     ],
-    ['the built-in database', (plan) => Object.assign(plan, { database: { kind: 'built-in' } }), ['mysql_image']],
+    [
+      'the built-in database',
+      (plan) => Object.assign(plan, { database: { kind: 'built-in' } }),
+      ['mysql_image', 'mysql_stop'],
+    ],
     [
       'Rainbond 5.17',
       (plan) => Object.assign(plan, { rainbond: rainbondSchema.parse({ kind: '5.17' }) }),

@@ -37,6 +37,7 @@ const scopes: Record<InstallFix, Scope> = {
   'open-files': { affects: (plan) => distributionOf(plan).made },
   'host-network': { affects: (plan) => distributionOf(plan).made },
   'mysql-image': { affects: hasManagedMysql },
+  'mysql-stop': { affects: hasManagedMysql },
   'gateway-failover': { affects: (plan) => Boolean(rainbondOf(plan).apisix) },
   'application-failover': {
     affects: supportsApplicationFailover,
