@@ -341,8 +341,8 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'mysql-recovery',
-    about: 'a group of real MySQL servers on loopback loses its majority; kubectl is a stand-in',
-    command: ['hosts', 'lib/operations/recover-mysql'],
+    about: 'a group of real MySQL servers on loopback moves its primary and loses its majority; kubectl is a stand-in',
+    command: ['hosts', 'lib/operations/recover-mysql', 'lib/operations/enter-maintenance'],
     minutes: 7,
     golden: ['recover-mysql'],
     paths: [...operation('recover-mysql'), 'lib/modules/database/mysql-group/**'],

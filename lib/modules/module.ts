@@ -160,6 +160,8 @@ type DatabaseTraits<C> = Common<C> & {
   healthGate?: string;
   /** A script that runs on each host before its reboot, when the kubelet has stopped and containers still run. */
   beforeReboot?: string;
+  /** A script with the parameter `node`. Maintenance mode calls its `demote`, `demoted`, `restore_weight` and `weight_restored`. */
+  maintenance?: string;
   /** Rainbond's connection settings; `secret` is the ID of the password. Absent for the built-in database. */
   forRainbond?(chosen: C): {
     host: string;

@@ -1,7 +1,8 @@
 import type { z } from 'zod';
 import { type PreparedOperation, refusal } from '../prepared';
+import { reach } from '../reached-host';
 import { isDown, prepareHostOperation } from '../restart-hosts/look';
-import { line, refuseUnacceptedRisks, risksAndSteps } from '../restart-hosts/risks';
+import { actionsAmong, line, refuseUnacceptedRisks, risksAndSteps } from '../restart-hosts/risks';
 import { compileMaintenanceEnd } from './compile';
 import type { endMaintenance } from './operation';
 
@@ -13,7 +14,7 @@ export const prepareMaintenanceEnd = (
   planId: string,
   form: z.output<typeof endMaintenance.form>,
 ): Promise<PreparedOperation> =>
-  prepareHostOperation(planId, form, (now) => {
+  prepareHostOperation(planId, form, async (now) => {
     const { layout, maintenance } = now;
     const { host } = form;
     if (maintenance.length === 0) return refusal('none');
@@ -22,10 +23,19 @@ export const prepareMaintenanceEnd = (
     const down = isDown(now, host);
     const out = now.out.filter((name) => down || name !== host);
     const risks = down ? line('down', [host]) : [];
+    const chosen = layout.plan.hosts.find(({ name }) => name === host);
+    const unreachable = !chosen || (await reach(chosen)) !== '';
+    const runbook = compileMaintenanceEnd(layout, host, out, unreachable);
+    const steps = [
+      'uncordon',
+      ...actionsAmong(runbook, ['restore-vip-priority', 'restore-mysql-weight']),
+      ...(down || unreachable ? ['last-choice'] : []),
+      ...(out.length > 0 ? [] : ['gate']),
+    ];
     return {
       choices,
       ...refuseUnacceptedRisks(risks, form),
-      runbook: compileMaintenanceEnd(layout, host, out),
-      sections: async () => risksAndSteps(risks, ['uncordon', ...(out.length > 0 ? [] : ['gate'])], [host]),
+      runbook,
+      sections: async () => risksAndSteps(risks, steps, [host]),
     };
   });

@@ -3,9 +3,10 @@ import { readCurrentApplications } from '@/lib/cluster/cluster-now';
 import { acceptedPods } from '../accepted-pods';
 import { withAffectedApplications } from '../affected-applications';
 import { type PreparedOperation, refusal } from '../prepared';
+import { reach } from '../reached-host';
 import { isDrained } from '../restart-hosts/compile';
 import { isDown, prepareHostOperation } from '../restart-hosts/look';
-import { downtimeRisks, line, refuseUnacceptedRisks, risksAndSteps } from '../restart-hosts/risks';
+import { actionsAmong, downtimeRisks, line, refuseUnacceptedRisks, risksAndSteps } from '../restart-hosts/risks';
 import { compileMaintenance } from './compile';
 import type { enterMaintenance } from './operation';
 
@@ -17,27 +18,35 @@ export const prepareMaintenance = (
   planId: string,
   form: z.output<typeof enterMaintenance.form>,
 ): Promise<PreparedOperation> =>
-  prepareHostOperation(planId, form, (now) => {
+  prepareHostOperation(planId, form, async (now) => {
     const { layout, out, drains } = now;
     const { host: name } = form;
     const { hosts } = layout.plan;
     const choices = { host: hosts.map((host) => ({ value: host.name, text: `${host.name} (${host.address})` })) };
-    if (!hosts.some((host) => host.name === name))
-      return { choices, ...refusal(name === '' ? 'choose' : 'no-such-host', { names: name }) };
+    const chosen = hosts.find((host) => host.name === name);
+    if (!chosen) return { choices, ...refusal(name === '' ? 'choose' : 'no-such-host', { names: name }) };
     const down = isDown(now, name);
     const others = out.filter((each) => each !== name);
     if (!down && others.length > 0) return { choices, ...refusal('others', { names: others.join(', ') }) };
 
     const pods = !down && isDrained(layout.plan, name) ? acceptedPods(drains)[name] : undefined;
     const risks = down ? [] : downtimeRisks(now, [name], pods ? [name] : []);
+    const unreachable = down || (await reach(chosen)) !== '';
+    const runbook = compileMaintenance(layout, { name, down, unreachable, pods, out });
+    const steps = [
+      'gate',
+      ...(unreachable ? ['no-ssh'] : []),
+      ...actionsAmong(runbook, ['release-vips', 'demote-mysql']),
+      ...(name in drains ? ['drain'] : []),
+    ];
     const sections = [
-      ...risksAndSteps(risks, down ? ['down'] : ['gate', ...(name in drains ? ['drain'] : [])], [name]),
+      ...risksAndSteps(risks, down ? ['down'] : steps, [name]),
       { title: { text: 'meanwhile' }, lines: ['power', 'alerts', 'operations'].flatMap((text) => line(text, [name])) },
     ];
     return {
       choices,
       ...refuseUnacceptedRisks(risks, form),
-      runbook: compileMaintenance(layout, { name, down, pods, out }),
+      runbook,
       sections: async () =>
         withAffectedApplications(sections, await readCurrentApplications(planId), 'reboot', down ? [] : [name]),
     };

@@ -23,6 +23,7 @@ const plan = samplePlan(({ hosts }) => {
     ...hosts.slice(0, 1).map((host) => ({ ...host, name: 'node-4', address: '10.0.0.14', roles: ['worker' as const] })),
   );
 });
+const template = samplePlan(() => {}, 'rainbond-three-hosts');
 const single = { ...plan, hosts: plan.hosts.slice(0, 1) };
 const notReady = { 'node-1': 'Unknown' } as const;
 const maintenance = ['node-1'];
@@ -62,8 +63,12 @@ test.each<Case>([
 });
 
 test.each<Case>([
-  ['health-gate enter-maintenance upgrade-drain', { host: 'node-1' }, {}],
-  ['health-gate enter-maintenance upgrade-drain', { host: 'node-1' }, { maintenance }],
+  ['health-gate enter-maintenance release-vips upgrade-drain', { host: 'node-1' }, {}],
+  ['health-gate enter-maintenance release-vips upgrade-drain', { host: 'node-1' }, { maintenance }],
+  ['health-gate enter-maintenance release-vips demote-mysql upgrade-drain', { host: 'node-1' }, { plan: template }],
+  ['health-gate enter-maintenance upgrade-drain', { host: 'node-4' }, {}],
+  ['health-gate enter-maintenance', { host: 'node-1', accept: 'yes' }, { plan: single }],
+  ['enter-maintenance', { host: 'node-1' }, { plan: template, off }],
   ['enter-maintenance', { host: 'node-1' }, { off }],
   ['others', { host: 'node-2', accept: 'yes' }, { off }],
   ['others', { host: 'node-2', accept: 'yes' }, { maintenance }],
@@ -75,8 +80,19 @@ test.each<Case>([
 });
 
 test.each<Case>([
-  ['end-maintenance verify-health', { host: 'node-1' }, { maintenance }],
-  ['end-maintenance', { host: 'node-1' }, { maintenance, off: ['node-2'] }],
+  [
+    'end-maintenance restore-vip-priority restore-mysql-weight verify-health',
+    { host: 'node-1' },
+    { plan: template, maintenance },
+  ],
+  [
+    'end-maintenance restore-vip-priority',
+    { host: 'node-1', accept: 'yes' },
+    { plan: template, maintenance, notReady },
+  ],
+  ['end-maintenance', { host: 'node-1', accept: 'yes' }, { plan: template, maintenance, off }],
+  ['end-maintenance restore-vip-priority verify-health', { host: 'node-1' }, { maintenance }],
+  ['end-maintenance restore-vip-priority', { host: 'node-1' }, { maintenance, off: ['node-2'] }],
   ['risks', { host: 'node-1' }, { maintenance, off }],
   ['end-maintenance', { host: 'node-1', accept: 'yes' }, { maintenance, off }],
   ['choose', { host: 'node-2' }, { maintenance }],

@@ -1,6 +1,7 @@
 import { etcdMembers } from '@/lib/plan/kubernetes/etcd-layout';
 import { applicationFailoverSeconds } from '@/lib/plan/kubernetes/failover';
 import { hostsWithRole, type Plan } from '@/lib/plan/schema';
+import type { Runbook } from '@/lib/runbook/runbook';
 import { acceptedPods } from '../accepted-pods';
 import { type ReviewMessage, refusal, type Section } from '../prepared';
 import type { CurrentHostState } from './look';
@@ -45,6 +46,10 @@ export function downtimeRisks(
 
 export const refuseUnacceptedRisks = (risks: ReviewMessage[], form: { accept: string }) =>
   risks.length > 0 && form.accept === 'no' ? refusal('risks') : {};
+
+/** Those of the actions that the runbook has, so that a review lists only steps that will run. */
+export const actionsAmong = ({ steps }: Runbook, actions: string[]): string[] =>
+  actions.filter((action) => steps.some((step) => step.action === action));
 
 export const risksAndSteps = (risks: ReviewMessage[], steps: string[], names: string[]): Section[] => [
   ...(risks.length > 0 ? [{ title: { text: 'risks' }, lines: risks }] : []),

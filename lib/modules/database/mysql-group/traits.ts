@@ -11,6 +11,7 @@ const traits: Traits<'database', 'mysql-group'> = {
   ...managedMysqlTraits((plan) => hostsWithRole(plan, 'mysql').length),
   healthGate: 'lib/modules/database/mysql-group/health-gate.sh',
   beforeReboot: 'lib/modules/database/mysql-group/before-reboot.sh',
+  maintenance: 'lib/modules/database/mysql-group/maintenance.sh',
   serverPorts: ({ port }) => ({ use: 'mysql', ports: [port, rolePort] }),
   node: ({ port }, servers) => ({
     // Use the Service name, because any member can be the primary.

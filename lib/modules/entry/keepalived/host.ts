@@ -11,7 +11,7 @@ import { onExistingCluster, rainbondOf } from '../../of-plan';
 import type { Vip } from './schema';
 import { apiCheck, loadTolerantCheck, takeoverSeconds } from './vrrp';
 
-const configPath = '/etc/keepalived/keepalived.conf';
+export const configPath = '/etc/keepalived/keepalived.conf';
 const checkPath = '/etc/keepalived/check-api.sh';
 const gatewayCheckPath = '/etc/keepalived/check-gateway.sh';
 
