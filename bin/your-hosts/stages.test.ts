@@ -18,7 +18,7 @@ async function sessionFor(operation: string, routes: object, runId?: string) {
 
 const backupSession = (partial: boolean, method?: string, snapshots = true) =>
   sessionFor('back-up-platform', {
-    'GET /plans/p/backups': { backups: [{ id: 'b', partial }] },
+    'GET /plans/p/backups': { backups: [{ id: partial ? 'older' : 'new' }] },
     'GET /plans/p/backups/volumes': { volumes: [{ namespace: 'default', claim: 'db', snapshots, last: { method } }] },
   });
 
@@ -27,7 +27,7 @@ test.each([
   ['paused', false],
 ])('accepts a %s copy, and pauses only without snapshots', async (method, snapshots) => {
   const session = await backupSession(false, method, snapshots);
-  expect(await takeBackup(session, 'default/db')).toBe('b');
+  expect(await takeBackup(session, 'default/db')).toBe('new');
   expect(session.sent.includes('PUT /plans/p/backups/volumes/default/db')).toBe(!snapshots);
 });
 

@@ -103,7 +103,7 @@ export async function takeBackup(session: Session, volume: string): Promise<stri
   await finishOperation(session);
   const [newest] = (await api.get<BackupOverview>(backups)).backups;
   const method = (await readVolume())?.last?.method;
-  if (!newest || newest.partial || (method !== 'snapshot' && method !== 'paused'))
+  if (!newest || newest.id !== progress.runId || (method !== 'snapshot' && method !== 'paused'))
     throw new Error(translate('cli.yourHosts.badBackup', { url: `${api.url}${planPath(session)}/cluster/backups` }));
   return newest.id;
 }

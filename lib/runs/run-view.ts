@@ -92,6 +92,8 @@ export type RunFilter = {
   planId?: string;
   kind?: string;
   state?: RunView['state'];
+  /** Kinds whose partial runs are listed and filtered as `failed`. */
+  failIfPartial?: string[];
   /** Only finished runs. */
   ended?: boolean;
   /** Pagination cursor: returns runs listed after the run with this ID. */
@@ -99,26 +101,31 @@ export type RunFilter = {
   limit?: number;
 };
 
+const isPartial = `EXISTS (SELECT 1 FROM (SELECT DISTINCT ON (step_id) step_id, state, error FROM attempt WHERE run_id = run.id
+    ORDER BY step_id, number DESC) latest
+  WHERE latest.state = 'failed' AND (error ? 'skipped'
+    OR run.runbook -> 'steps' @> jsonb_build_array(jsonb_build_object('id', step_id, 'optional', true))))`;
+
 /** Lists runs, newest first. Steps are counted only for the returned page. */
-export async function readRuns(pool: Pool, { planId, kind, state, ended, before, limit = 50 }: RunFilter = {}) {
+export async function readRuns(pool: Pool, filter: RunFilter = {}) {
+  const { planId, kind, state, ended, before, limit = 50, failIfPartial = [] } = filter;
+  const reportedState = `CASE WHEN run.state = 'succeeded' AND run.kind = ANY($7) AND ${isPartial}
+    THEN 'failed' ELSE run.state END`;
   const order = 'ORDER BY run.created_at DESC, run.number DESC, run.id DESC';
   const { rows } = await pool.query<RunSummary>(
-    `SELECT run.id, run.number, run.plan_id AS "planId", plan.name AS "planName", run.kind, run.state,
+    `SELECT run.id, run.number, run.plan_id AS "planId", plan.name AS "planName", run.kind, ${reportedState} AS state,
        ${epoch('run.created_at')} AS "createdAt", ${epoch('run.started_at')} AS "startedAt",
        ${epoch('run.finished_at')} AS "finishedAt", coalesce("user".name, run.created_by) AS "createdBy",
        (SELECT count(DISTINCT step_id)::int FROM attempt WHERE run_id = run.id) AS steps,
        (SELECT count(*)::int FROM attempt WHERE run_id = run.id AND state IN ('succeeded', 'satisfied')) AS "stepsDone",
-       EXISTS (SELECT 1 FROM (SELECT DISTINCT ON (step_id) step_id, state, error FROM attempt WHERE run_id = run.id
-           ORDER BY step_id, number DESC) latest
-         WHERE latest.state = 'failed' AND (error ? 'skipped'
-           OR run.runbook -> 'steps' @> jsonb_build_array(jsonb_build_object('id', step_id, 'optional', true)))) AS partial
+       ${isPartial} AS partial
      FROM ${runTables} WHERE run.id IN (
        SELECT id FROM run WHERE ($1::text IS NULL OR plan_id = $1) AND ($3::text IS NULL OR kind = $3)
-         AND ($4::text IS NULL OR state = $4) AND (NOT $5 OR finished_at IS NOT NULL)
+         AND ($4::text IS NULL OR ${reportedState} = $4) AND (NOT $5 OR finished_at IS NOT NULL)
          AND ($6::text IS NULL OR (created_at, number, id) < (SELECT created_at, number, id FROM run WHERE id = $6))
        ${order} LIMIT $2)
      ${order}`,
-    [planId ?? null, limit, kind ?? null, state ?? null, ended ?? false, before ?? null],
+    [planId ?? null, limit, kind ?? null, state ?? null, ended ?? false, before ?? null, failIfPartial],
   );
   return rows;
 }

@@ -78,7 +78,10 @@ export const runSummary = z.object({
   partial: z
     .boolean()
     .optional()
-    .meta({ description: 'The run continued without a failed step, so `succeeded` doesn’t mean complete' }),
+    .meta({
+      description:
+        'The run continued without a failed step. A partial backup ends as `failed`, but keeps its saved parts',
+    }),
 });
 
 export const run = runSummary.extend({

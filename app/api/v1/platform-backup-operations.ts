@@ -22,7 +22,7 @@ export const platformBackupOperations: Operation[] = [
     'Reads the backup target, its backups, schedules and last check. GET /plans/{planId}/recovery-key downloads the recovery key.',
     readings.readPlatformBackups,
     describedSchema(
-      '`list` has every backup and snapshot with its `origin`, `places`, `missing` parts, `volumes` and `snapshots`. Also `rehearsal`, `target`, `backups`, `lastGood`, `schedule`, `checks`, `lastCheck`, and a `warning` or null',
+      '`list` has every backup and snapshot with its `origin`, `places`, `partial`, `missing` parts, `volumes` and `snapshots`. `backups` has only the complete platform backups. Also `rehearsal`, `target`, `lastGood`, `schedule`, `checks`, `lastCheck`, and a `warning` or null',
     ),
   ),
   operation(

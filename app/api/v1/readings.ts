@@ -110,6 +110,12 @@ export const readCluster = readOnlyAction('run:read', ofPlan, async ({ planId })
   return view;
 });
 
+/**
+ * Scripts check only `state` before they rely on a backup. Restores aren't listed, because they skip a step only at the
+ * user's request.
+ */
+const failIfPartial = ['back-up-platform'];
+
 export const readRuns = readOnlyAction(
   'run:read',
   z.object({
@@ -119,7 +125,7 @@ export const readRuns = readOnlyAction(
     before: z.string().max(36).optional().meta({ description: 'Id of the last run of the previous page' }),
     limit: z.number().int().min(1).max(1000).default(50),
   }),
-  (filter) => listRuns(filter),
+  (filter) => listRuns({ ...filter, failIfPartial }),
 );
 
 export const readRun = readOnlyAction('run:read', z.object({ runId: z.string() }), async ({ runId }) => {
@@ -129,11 +135,13 @@ export const readRun = readOnlyAction('run:read', z.object({ runId: z.string() }
 });
 
 function summaryOf({ steps, cluster: _, hosts: _hosts, phases: _phases, version: _version, ...run }: RunView) {
+  const partial = steps.some(({ skipped }) => skipped);
   return {
     ...run,
+    state: partial && run.state === 'succeeded' && failIfPartial.includes(run.kind) ? ('failed' as const) : run.state,
     steps: steps.length,
     stepsDone: steps.filter(({ state }) => state === 'succeeded' || state === 'satisfied').length,
-    partial: steps.some(({ skipped }) => skipped),
+    partial,
     failedSteps: steps.flatMap(({ id, host, state, attempts, skippable = false, skipped = false }) => {
       const error = attempts.at(-1)?.error;
       return state === 'failed' && error
@@ -167,10 +175,15 @@ export const readLinks = readOnlyAction('people:write', nothing, () => listPendi
 
 export const readDeletedPlans = readOnlyAction('run:read', nothing, () => listDeletedPlans());
 export const readCopies = readOnlyAction('run:read', ofPlan, ({ planId }) => copiesOf(planId));
-export const readPlatformBackups = readOnlyAction('run:read', ofPlan, async ({ planId }) => ({
-  ...(await backupOverview(planId)),
-  list: await backupList(planId),
-}));
+export const readPlatformBackups = readOnlyAction('run:read', ofPlan, async ({ planId }) => {
+  const overview = await backupOverview(planId);
+  return {
+    ...overview,
+    // Scripts treat every entry of `backups` as complete.
+    backups: overview.backups.filter(({ partial }) => !partial),
+    list: (await backupList(planId)).map((backup) => ({ ...backup, partial: backup.missing.length > 0 })),
+  };
+});
 export const readVolumeMethods = readOnlyAction('run:read', ofPlan, ({ planId }) => volumeMethods(planId));
 export const readSchedules = readOnlyAction('run:read', ofPlan, ({ planId }) => schedulesOf(planId));
 export const readSnapshots = readOnlyAction(
