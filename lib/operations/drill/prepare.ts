@@ -56,7 +56,6 @@ export async function prepareDrill(planId: string, form: z.output<typeof drill.f
   if (!health?.whole) return refuse('not-whole');
   const minutes = Number(form.minutes);
   const risks = drillRisks(model, names, {
-    minutes,
     localClaims: names.flatMap((name) => drains[name]?.volumes ?? []).flatMap(({ claim }) => claim || []),
     backedUp: backup !== null && Date.now() - backup.at < dayMs,
   });

@@ -9,13 +9,17 @@ test.each([
   [5, 1, true],
   [120, 1, false],
   [120, 3, true],
-  [undefined, 8, false],
+  [undefined, 3, false],
+  [undefined, 8, true],
 ])(
-  'with a failover time of %s, a drill of %d min warns that pods move: %s',
+  'with a failover time of %s, a drill of %d min says that pods move, without a risk to accept: %s',
   (applicationFailoverSeconds, minutes, warns) => {
     const model = modelOf({ ...plan, kubernetes: { ...plan.kubernetes, applicationFailoverSeconds } });
-    const risks = drillRisks(model, ['node-1'], { localClaims: [], backedUp: true, minutes });
-    expect(risks.some(({ text }) => text === 'risk.moves')).toBe(warns);
+    const risks = drillRisks(model, ['node-1'], { localClaims: [], backedUp: true });
+    expect(risks).toEqual([]);
+    const chosen = { names: ['node-1'], skipped: [], minutes, risks, urls: [], components: [], gatewayRetries: true };
+    const lines = drillSections(plan, model, chosen).flatMap((section) => section.lines);
+    expect(lines.some(({ text }) => text === 'what.moves')).toBe(warns);
   },
 );
 

@@ -14,15 +14,11 @@ const hasWorker = ({ hosts }: AvailabilityModel, names: string[]) =>
 export function drillRisks(
   model: AvailabilityModel,
   names: string[],
-  { localClaims, backedUp, minutes }: { localClaims: string[]; backedUp: boolean; minutes: number },
+  { localClaims, backedUp }: { localClaims: string[]; backedUp: boolean },
 ): ReviewMessage[] {
   const down = new Set(names.flatMap((name) => capabilitiesLostWithHost(model, name)));
   const below = [...down].map((id) => ({ text: `availability.capabilities.${id}` }));
-  const seconds = model.times.evictionSeconds;
-  // With Kubernetes' default of 300 s, only the longest drill moves pods, which is its purpose.
-  const evicts = hasWorker(model, names) && seconds < Math.min(minutes * 60, 300);
   return [
-    ...(evicts ? [{ text: 'risk.moves', values: { seconds } }] : []),
     ...(backedUp ? [] : [{ text: 'risk.no-backup' }]),
     ...(localClaims.length > 0 ? [{ text: 'risk.local-volumes', values: { names: localClaims } }] : []),
     ...(below.length > 0 ? [{ text: 'risk.down', below }] : []),
@@ -58,6 +54,12 @@ function replicatedLine({ applications, times }: AvailabilityModel, { gatewayRet
   return { text: 'applications.replicated', below: [requests] };
 }
 
+/** Moving pods is the failover that a drill tests, so it needs no acceptance. */
+function evictionLines(model: AvailabilityModel, { names, minutes }: Chosen): ReviewMessage[] {
+  const seconds = model.times.evictionSeconds;
+  return hasWorker(model, names) && seconds < minutes * 60 ? [{ text: 'what.moves', values: { seconds } }] : [];
+}
+
 export function drillSections(plan: Plan, model: AvailabilityModel, chosen: Chosen): Section[] {
   const { names, skipped, minutes, risks, urls, components } = chosen;
   const predictions = probesOf(plan).map((probe): ReviewMessage => {
@@ -66,14 +68,12 @@ export function drillSections(plan: Plan, model: AvailabilityModel, chosen: Chos
     const seconds = Math.max(0, ...all.filter((each) => typeof each === 'number'));
     return { text: `probes.${probe}.name`, below: [{ text: `predicted.${worst ?? 'seconds'}`, values: { seconds } }] };
   });
+  const steps = (...keys: string[]) => keys.map((key) => ({ text: `what.${key}`, values: { minutes } }));
   const sections: Section[] = [
     { title: { text: 'risks' }, lines: risks },
     {
       title: { text: 'happens', values: { names } },
-      lines: ['check', 'probes', 'cut', 'undo', 'report'].map((text) => ({
-        text: `what.${text}`,
-        values: { minutes },
-      })),
+      lines: [...steps('check', 'probes', 'cut'), ...evictionLines(model, chosen), ...steps('undo', 'report')],
       inOrder: true,
     },
     {
