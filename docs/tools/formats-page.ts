@@ -134,6 +134,8 @@ export function formatsPage(): string {
     '',
     '    ./slipway plan import hosts.xlsx --column 3=address --column Remarks=ignore',
     '',
+    'Slipway stacks side-by-side tables and joins address columns, unless your choices fit only the file’s own columns. The `Columns:` line shows the layout that was used.',
+    '',
     '| Kind | Detected by |',
     '|---|---|',
     ...columnKinds.map((kind) => `| \`${kind}\` | ${detectedBy[kind]} |`),

@@ -2,6 +2,7 @@ import { type DocumentError, documentLevelError, excerpt } from '../document/doc
 import { parseHostLines } from '../hosts/parse-host-lines';
 import { isSpecialAddress } from '../network/ipv4';
 import { expandedEndpointsOf, isAddressCell, looksLikePassword, subnetOf } from './cell-values';
+import { columnIndex, layoutFor } from './chosen-columns';
 import type { Column, ColumnChoices, ColumnView } from './columns';
 import { guessColumns, type ReadColumn } from './guess-columns';
 import { importHostLines } from './import-host-lines';
@@ -18,7 +19,7 @@ import { withUnusedAddresses } from './unused-addresses';
 
 /** Imports a table of hosts, or plain lines of names and addresses. */
 export function importCsv(text: string, name = 'imported', choices: ColumnChoices = {}): ImportResult {
-  const table = readTable(text);
+  const table = layoutFor(readTable(text), choices);
   const result = importTable(table, text, name, choices);
   if (!result.imported) return result;
   const lines = text.split(/\r\n|\r|\n/);
@@ -37,11 +38,8 @@ function importTable(table: Table, text: string, name: string, choices: ColumnCh
   if (table.width > maxTableColumns) return refused(documentLevelError('tooMany', table.width, maxTableColumns));
   const chosen = new Map<number, Column>();
   for (const [key, kind] of Object.entries(choices)) {
-    const plain = (title: string) => title.normalize('NFKC').replace(/\s/g, '').toLowerCase();
-    const at = /^\d+$/.test(key)
-      ? Number(key) - 1
-      : (table.titles ?? []).findIndex((title) => plain(title.text) === plain(key));
-    if (at < 0 || at >= table.width) return refused(documentLevelError('noSuchColumn', excerpt(key), table.width));
+    const at = columnIndex(table, key);
+    if (at < 0) return refused(documentLevelError('noSuchColumn', excerpt(key), table.width));
     if (kind !== 'roles' && kind !== 'ignore' && [...chosen.values()].includes(kind))
       return refused(documentLevelError('columnTwice', kind));
     chosen.set(at, kind);

@@ -12,6 +12,8 @@ export type Table = {
   titles: Cell[] | null;
   records: Cell[][];
   headings?: Heading[];
+  /** The table before its columns were stacked or joined. */
+  original?: Table;
   width: number;
   /** Null for whitespace-separated columns. */
   separator: string | null;
@@ -124,7 +126,8 @@ export function tableOf(written: Cell[][], separator: string | null): Table {
   const headings = written.some(hasAddress) ? headingsOf(written) : [];
   const cells = new Set(headings.map(({ cell }) => cell));
   const rows = written.filter((row) => !row.some((cell) => cells.has(cell)));
-  return { ...withRolesInRows(withRanges(withAddressList(stacked(withTitles(rows, separator))))), headings };
+  const original = { ...withTitles(rows, separator), headings };
+  return { ...withRolesInRows(withRanges(withAddressList(stacked(original)))), original };
 }
 
 /** Finds the header row, if there is one. */
