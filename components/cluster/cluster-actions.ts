@@ -29,4 +29,10 @@ export type ClusterActions = {
 };
 
 /** The user's permissions on the cluster pages. */
-export type ClusterRights = { kubeconfig: boolean; check: boolean; start: boolean };
+export type ClusterRights = {
+  kubeconfig: boolean;
+  /** Whether `kubeconfig` extends to credentials that can't be revoked. */
+  admin?: boolean;
+  check: boolean;
+  start: boolean;
+};

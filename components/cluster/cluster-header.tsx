@@ -114,7 +114,7 @@ export function ClusterHeader(props: HeaderProps) {
       )}
       {rights.kubeconfig && setsUpConsole(plan) && <ShowLogin planId={planId} />}
       {rights.kubeconfig && <KubeconfigButton planId={planId} runId={installed.runId} label={t('kubeconfig')} />}
-      {rights.kubeconfig && rainbond && (
+      {rights.kubeconfig && rights.admin && rainbond && (
         <Button href={`/api/plans/${planId}/region-config`} download>
           <Icon name="download" size={14} />
           {t('regionConfig')}

@@ -1,4 +1,4 @@
-import type { SessionUser } from '@/lib/auth/permissions';
+import { allowed, type SessionUser } from '@/lib/auth/permissions';
 import { db } from '@/lib/store/db';
 
 const where = { name: 'admin-kubeconfig' };
@@ -10,6 +10,9 @@ export async function restrictAdmin(restricted: boolean): Promise<void> {
   else await db().restriction.deleteMany({ where });
 }
 
-/** Whether a user with `kubeconfig:read` may also download cluster credentials that can't be revoked. */
-export const canReadAdminKubeconfig = async ({ role }: Pick<SessionUser, 'role'>): Promise<boolean> =>
-  role === 'owner' || !(await isAdminRestricted());
+/**
+ * Whether a user with `kubeconfig:read` may also download cluster credentials that can't be revoked. Only users and
+ * tokens that could lift the restriction are exempt from it.
+ */
+export const canReadAdminKubeconfig = async (user: Pick<SessionUser, 'role' | 'token'>): Promise<boolean> =>
+  allowed(user, 'people:write') || !(await isAdminRestricted());

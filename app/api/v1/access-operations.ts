@@ -20,7 +20,7 @@ export const accessOperations: Operation[] = [
   operation(
     'PUT /kubeconfigs',
     'restrictAdminKubeconfig',
-    'Sets whether only owners can download admin kubeconfigs, cluster keys and etcd snapshots.',
+    'Sets whether only owners can download admin kubeconfigs, cluster keys, etcd snapshots and the region configuration.',
     restrictAdminKubeconfig,
     nothing,
   ),

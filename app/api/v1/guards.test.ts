@@ -10,14 +10,17 @@ import { authEndpoint } from '@/lib/auth/endpoint';
 import { inspectInvitation } from '@/lib/auth/invitation';
 import { inspectPasswordLink } from '@/lib/auth/new-password';
 import { createOwner, makeOwnerToken } from '@/lib/auth/owner-link';
-import { type Permission, permissions, type SessionUser } from '@/lib/auth/permissions';
+import { type Permission, permissions, permissionsOf, type SessionUser } from '@/lib/auth/permissions';
 import { clientAddressHeader } from '@/lib/auth/request-headers';
+import { restrictAdmin } from '@/lib/kubeconfigs/restriction';
 import { samplePlan } from '@/lib/plan/samples';
 import { type Plan, planSchema } from '@/lib/plan/schema';
 import { stopQueue } from '@/lib/runs/queue';
 import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { admit } from '@/server/admit';
+import { GET as regionConfig } from '../plans/[planId]/region-config/route';
+import { GET as adminKubeconfig } from '../runs/[runId]/kubeconfig/route';
 import { POST as api } from './[...path]/route';
 import { operations } from './operations';
 
@@ -281,4 +284,19 @@ test('returns 503 with Retry-After during a database outage without invalidating
       body: { error: 'database-unavailable' },
     });
   expect((await call('GET /plans')).status).toBe(200);
+});
+
+test.each([
+  ['admin kubeconfig', adminKubeconfig],
+  ['region configuration', regionConfig],
+])('an owner’s token with the operator role is refused the restricted %s', async (_name, download) => {
+  const params = Promise.resolve({ planId: await stored(), runId: randomUUID() });
+  const statusFor = async (headers: typeof admin) =>
+    (await download(new Request(origin, { headers }), { params })).status;
+  const operator = (await tokenFor(...permissionsOf('operator'))).headers;
+  // The plan has no cluster, so a permitted request finds nothing.
+  expect(await statusFor(operator)).toBe(404);
+  await restrictAdmin(true);
+  onTestFinished(() => restrictAdmin(false));
+  expect([await statusFor(operator), await statusFor(admin)]).toEqual([403, 404]);
 });

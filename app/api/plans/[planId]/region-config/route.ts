@@ -3,11 +3,13 @@ import { route } from '@/lib/auth/route';
 import { askCluster } from '@/lib/cluster/open-reader';
 import { readRegionConfig } from '@/lib/cluster/region-config';
 import { HostError } from '@/lib/hosts/error';
+import { canReadAdminKubeconfig } from '@/lib/kubeconfigs/restriction';
 
 type Context = { params: Promise<{ planId: string }> };
 
 /** Reads Rainbond's region-config from the cluster. It contains a client key, so it is audited and never cached. */
 export const GET = route('kubeconfig:read', async (request: Request, { params }: Context, user) => {
+  if (!(await canReadAdminKubeconfig(user))) return Response.json({ error: 'owners-only' }, { status: 403 });
   const { planId } = await params;
   let text: string | null;
   try {

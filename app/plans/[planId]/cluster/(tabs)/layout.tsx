@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { ClusterShell } from '@/components/cluster/cluster-shell';
 import { requireUser } from '@/lib/auth/current-user';
+import { canReadAdminKubeconfig } from '@/lib/kubeconfigs/restriction';
 import { clusterPermissionsOf, loadCluster, type TabProps } from './load-cluster';
 
 export default async function Layout({ params, children }: TabProps & { children: ReactNode }) {
@@ -12,7 +13,7 @@ export default async function Layout({ params, children }: TabProps & { children
       key={installed?.runId ?? ''}
       {...{ planId, installed, survivals }}
       name={stored.name}
-      rights={clusterPermissionsOf(user)}
+      rights={{ ...clusterPermissionsOf(user), admin: await canReadAdminKubeconfig(user) }}
       serverNow={Date.now()}
     >
       {children}
