@@ -3,7 +3,7 @@ import type { Report, Result } from '@/lib/preflight/result';
 import { type RunningConsole, startConsole } from './testing/console';
 import { createOwner, owner, pageErrors, planForLab, waitForSave } from './testing/journey';
 import { type LabFacts, lab } from './testing/lab';
-import { acceptLabKernel, labKernelRisk } from './testing/preflight';
+import { acceptLabKernel, acceptOnAllHosts, labKernelRisk } from './testing/preflight';
 
 /**
  * Tests preflight on three misconfigured hosts: live results, finding details, server-side blocking of the install, a
@@ -59,7 +59,9 @@ const changed = (before: Report, after: Report): Result[] =>
   after.results.filter((one, index) => JSON.stringify(one) !== JSON.stringify(before.results[index]));
 const blocking = ({ results }: Report) =>
   results
-    .filter((one) => one.state === 'finding' && one.severity === 'block' && one.check !== labKernelRisk)
+    .filter(
+      (one) => one.state === 'finding' && one.severity === 'block' && ![labKernelRisk, 'disk.boot'].includes(one.check),
+    )
     .map(({ check, host }) => `${check} ${host}`);
 /** Waits for preflight to finish and returns the elapsed seconds. */
 async function ended(): Promise<number> {
@@ -78,6 +80,7 @@ test('creates a plan for three misconfigured hosts', async () => {
   await planForLab(page, facts);
   await waitForSave(page);
   await acceptLabKernel(page);
+  await acceptOnAllHosts(page, 'disk.boot', 'etcd is on a tmpfs in this test');
   planUrl = page.url().split('?')[0] ?? '';
   // Use tmpfs: the hosts share this machine's disk, so its speed would be meaningless.
   for (const { name } of facts.hosts)
@@ -135,6 +138,7 @@ test('reports each misconfiguration with its hosts and values, and nothing else 
     'port.local.free node3',
   ]);
   expect(of(report, 'etc-hosts.valid', 'node1')).toMatchObject({ values: { wrong: 'node2 → 203.0.113.9' } });
+  expect(of(report, 'disk.boot', 'node1')).toMatchObject({ risk: true, values: { found: '/var/lib/etcd' } });
   expect(of(report, 'leftover.k8s', 'node2')).toMatchObject({ values: { items: '/etc/kubernetes/admin.conf' } });
   const shared = await machineId('node2');
   expect(of(report, 'machine-id.unique', 'node3')).toMatchObject({ values: { found: shared, others: 'node2' } });

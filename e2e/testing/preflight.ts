@@ -49,8 +49,10 @@ export async function acceptAllRisks(page: Page, reason: string): Promise<void> 
 export const labKernelRisk = 'mod.nft_queue';
 
 export const acceptLabKernel = (page: Page): Promise<void> =>
+  acceptOnAllHosts(page, labKernelRisk, 'The lab has a stand-in for the enforcer');
+
+export const acceptOnAllHosts = (page: Page, id: string, reason: string): Promise<void> =>
   changePlan(page, ({ hosts, accepted }) => {
-    const record = { reason: 'The lab has a stand-in for the enforcer', by: 'lab', at: new Date().toISOString() };
-    for (const { name } of hosts)
-      accepted.push({ id: labKernelRisk, hosts: [name], path: '', found: {}, risk: true, ...record });
+    const record = { reason, by: 'lab', at: new Date().toISOString() };
+    for (const { name } of hosts) accepted.push({ id, hosts: [name], path: '', found: {}, risk: true, ...record });
   });

@@ -49,7 +49,7 @@ const table: readonly [readonly Grade[], string][] = [
   [
     ['warn', 'info'],
     `cluster.default-class cluster.dns.image node.taints selinux.labels limits.somaxconn limits.nofile thp.mode virt.disk_uuid time.zone hostname.resolves
-    internet.access`,
+    internet.access disk.lvm`,
   ],
   [
     ['warn'],
@@ -61,7 +61,7 @@ const table: readonly [readonly Grade[], string][] = [
   ],
   [['block', 'risk', 'info'], 'packages.safe'],
   [['block', 'warn'], 'mount.options'],
-  [['risk', 'warn'], 'files.locked'],
+  [['risk', 'warn'], 'files.locked disk.boot'],
   [['info'], 'sysctl.ip_forward sysctl.bridge_nf disk.multipath disk.unused'],
 ];
 

@@ -27,6 +27,22 @@ function overriddenPath(plan: Plan, path: string): string {
   return path === dataPaths.etcd ? etcdFolder(plan) : path;
 }
 
+/** Every folder with cluster data on a host. Volumes come first, because they grow the most. */
+export function hostDataPaths(plan: Plan, host: PlanHost): string[] {
+  const ofModules = chosenTraits(plan).flatMap(({ chosen, traits }) => traits.hostData?.(chosen, host) ?? []);
+  const paths = [
+    ...ofModules.flatMap(({ kind, paths }) => (kind === 'volumes' ? paths : [])),
+    dataPaths.images,
+    ...(plan.rainbond.kind === 'none' ? [] : [dataPaths.rainbond]),
+    dataPaths.pods,
+    ...ofModules.flatMap(({ paths }) => paths),
+    ...(host.roles.includes('etcd') ? [dataPaths.etcd] : []),
+    dataPaths.uploads,
+  ];
+  // A pattern stands for the folder that contains its matches.
+  return [...new Set(paths.map((path) => overriddenPath(plan, path.replace(/\/[^/]*\*.*/, '') || '/')))];
+}
+
 /** Paths that are bind-mounted from the data folder, excluding those set explicitly by an override or NFS export. */
 export function bindMountedPaths(plan: Plan, host: PlanHost): string[] {
   if (dataFolderOf(plan, host) === '') return [];

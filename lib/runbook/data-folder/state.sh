@@ -5,6 +5,7 @@
 : "${targets?that are bind mounts from there, with blanks between}"
 : "${disk?to format and mount at the data folder, or empty}"
 . lib/hosts/disks.sh
+. lib/hosts/mounts.sh
 
 label=slipway-data
 source_of() { local name=${1#/}; echo "$root/${name//\//-}"; }
@@ -23,10 +24,6 @@ disk_problem() {
   elif mountpoint -q "$folder" || has_files "$folder"; then echo "hidden $folder"
   elif ! command -v mkfs.ext4 > /dev/null; then echo 'noTool mkfs.ext4'
   fi
-}
-mounted_at_boot() {
-  findmnt --fstab -no OPTIONS -M "$1" 2> /dev/null | grep -vw noauto > /dev/null ||
-    [ "$(systemctl is-enabled "$(systemd-escape --path --suffix=mount "$1")" 2> /dev/null)" = enabled ]
 }
 folder_problem() {
   local type point

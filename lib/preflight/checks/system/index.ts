@@ -3,6 +3,7 @@ import type { CompareCheck, HostCheck } from '../../check';
 import { cgroupControllers } from './cgroup';
 import { cpuAndMemoryChecks } from './cpu-and-memory';
 import { dataFolder, unusedDisk } from './data-folder';
+import { mountsAtBoot, unassignedSpace } from './data-mounts';
 import { diskFolderChecks } from './disk-folders';
 import { rotational } from './disk-rotational';
 import { diskSpaceChecks } from './disk-space';
@@ -21,7 +22,9 @@ export const systemChecks: (HostCheck | CompareCheck)[] = [
   ...cpuAndMemoryChecks,
   ...diskSpaceChecks,
   dataFolder,
+  mountsAtBoot,
   unusedDisk,
+  unassignedSpace,
   ...diskFolderChecks,
   rotational,
   ...Object.values(checks.storage)
