@@ -15,9 +15,10 @@ import type { SafetyCopy } from '../volumes/load-state';
 import { classifyVolumes } from '../volumes/look';
 import { withRestoreStateFromRuns } from '../volumes/recorded-loads';
 import type { Claim } from '../volumes/steps';
+import { readLonghornRoom } from './longhorn-room';
 
-async function listStorage(api: Pick<ApiClient, 'list'>) {
-  const [claims, volumes, pods, classes, quotas, namespaces, nodes] = await Promise.all([
+async function listStorage(api: Pick<ApiClient, 'get' | 'list'>) {
+  const [claims, volumes, pods, classes, quotas, namespaces, nodes, longhorn] = await Promise.all([
     api.list<V1PersistentVolumeClaim>('/api/v1/persistentvolumeclaims'),
     api.list<V1PersistentVolume>('/api/v1/persistentvolumes'),
     api.list<V1Pod>('/api/v1/pods'),
@@ -25,8 +26,9 @@ async function listStorage(api: Pick<ApiClient, 'list'>) {
     api.list<V1ResourceQuota>('/api/v1/resourcequotas'),
     api.list<V1Namespace>('/api/v1/namespaces'),
     api.list<V1Node>('/api/v1/nodes'),
+    readLonghornRoom(api),
   ]);
-  return { claims, volumes, pods, classes, quotas, namespaces, nodes };
+  return { claims, volumes, pods, classes, quotas, namespaces, nodes, longhorn };
 }
 
 export type ClusterStorage = Awaited<ReturnType<typeof listStorage>> & { kept: SafetyCopy[] };

@@ -180,3 +180,12 @@ test('a second volume replacement does not reuse the first replacement’s volum
     /swap_id='?(\w{32})/.exec(JSON.stringify(await prepared({ current: 'replace' }, claim({ volumeName }))))?.[1];
   expect(await labelOf('pv-first')).not.toBe(await labelOf('pv-second'));
 });
+
+test('refuses a copy that Longhorn can’t allocate, but still overwrites', async () => {
+  const allocated = {
+    classes: [{ ...usual.classes[0], provisioner: 'driver.longhorn.io' }],
+    longhorn: { disks: [{ node: 'node-1', eligible: true, spare: 2 ** 40, unallocated: 0 }], volumes: [] },
+  };
+  expect((await prepared({}, allocated)).why?.code).toBe('allocated');
+  expect((await prepared({ current: 'overwrite' }, allocated)).runbook).toBeTruthy();
+});

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import { backupSettings } from '@/lib/recovery/settings';
 import { rainbondNamespace } from '@/lib/runbook/backup-scope';
 import { loadKubeadmCluster } from '../installed-by-kubeadm';
-import { type PreparedOperation, refusal, type Section } from '../prepared';
+import { type PreparedOperation, type ReviewMessage, refusal, type Section } from '../prepared';
 import { chosenControlPlane } from '../reached-host';
 import { chosenBackup } from '../restore-platform/chosen-backup';
 import { savedObjects } from '../restore-platform/saved-objects';
@@ -11,6 +11,7 @@ import { type SavedCopy, savedCopies } from '../volumes/saved-copy';
 import { nameOf } from '../volumes/steps';
 import { compileVolumeRestore, type Destination } from './compile';
 import { applicationClaims, existingClaim, newClaim } from './destination';
+import { checkLonghornRoom } from './longhorn-room';
 import { findClaim, readClusterStorage } from './look';
 import type { restoreVolume } from './operation';
 
@@ -57,10 +58,12 @@ export async function prepareVolumeRestore(planId: string, asked: Asked): Promis
   choices.claim = asChoices(applicationClaims(cluster).map(nameOf));
   const destination = await destinationOf(planId, { plan, cluster, saved }, asked);
   if ('why' in destination) return { ...known, ...destination };
+  const room = checkLonghornRoom(cluster, destination, saved.bytes);
+  if ('why' in room) return { ...known, ...room };
   return {
     ...known,
     runbook: compileVolumeRestore({ plan, host: await chosenControlPlane(plan, ''), ...destination }, saved),
-    sections: async () => sectionsOf(destination, saved, saved.backup.id !== backup.id),
+    sections: async () => sectionsOf(destination, saved, saved.backup.id !== backup.id, room),
   };
 }
 
@@ -88,7 +91,7 @@ const texts = {
   new: { what: ['create', 'room', 'fill'], notes: ['running', 'policy'] },
 };
 
-function sectionsOf(destination: Destination, saved: SavedCopy, older: boolean): Section[] {
+function sectionsOf(destination: Destination, saved: SavedCopy, older: boolean, room: ReviewMessage[]): Section[] {
   const { mode, volume } = destination;
   const created = mode === 'overwrite' ? null : destination.created;
   const values = {
@@ -113,6 +116,7 @@ function sectionsOf(destination: Destination, saved: SavedCopy, older: boolean):
     {
       title: { text: 'notes' },
       lines: [
+        ...room,
         ...(older ? [{ text: 'operations.restore-platform.gaps.older', values: { ...values, claim: source } }] : []),
         { text: `operations.restore-platform.methods.${saved.method}`, values: { claims: [source] } },
         ...notes.map((text) => ({ text: `note.${text}`, values })),

@@ -1,4 +1,5 @@
 import type { V1PersistentVolume } from '@kubernetes/client-node';
+import { diskRoomReader, type NodeDisks } from '@/lib/modules/storage/longhorn/disk-room';
 import { quote } from '@/lib/text/quote';
 import { type Attempt, mount, type Snapshot, type Source } from './source';
 import { cloneLabels, cloneNamespace } from './temporary';
@@ -17,17 +18,6 @@ type Volume = {
     conditions?: { type: string; status: string; message?: string }[] | null;
   };
 };
-type DiskStatus = {
-  storageMaximum?: number;
-  storageAvailable?: number;
-  storageScheduled?: number;
-  scheduledReplica?: Record<string, number> | null;
-};
-type Node = {
-  metadata: { name: string };
-  spec: { disks?: Record<string, { storageReserved?: number }> };
-  status?: { diskStatus?: Record<string, DiskStatus> | null };
-};
 
 const get = <T>(hosts: VolumeHosts, kind: string, name?: string) =>
   getJson<T>(hosts, `${kind}.longhorn.io ${name ? quote(name) : ''} -n ${namespace}`);
@@ -42,7 +32,7 @@ export async function longhornSnapshot(attempt: Attempt, source: Source): Promis
   // actualSize includes older snapshots, which a clone doesn't.
   const bytes = Math.min(size, original.status?.actualSize ?? size);
   const disks = await diskReader(attempt);
-  if (!(await disks()).some(({ spare, unallocated }) => spare > bytes && unallocated >= size))
+  if (!(await disks()).some(({ eligible, spare, unallocated }) => eligible && spare > bytes && unallocated >= size))
     throw noRoom(`no disk can take another replica of ${(size / 2 ** 30).toFixed(1)} GiB`);
   await temporary.ensureNamespace();
   const name = await temporary.name();
@@ -70,25 +60,16 @@ export async function longhornSnapshot(attempt: Attempt, source: Source): Promis
   };
 }
 
+/** A clone stays this far below Longhorn's limit, at which rebuilds stop and the kubelet may evict pods. */
+const marginPercent = 2;
+
 /** Returns a function that lists the disks, with the bytes left below each of Longhorn's two limits. */
 async function diskReader({ hosts, readyNodes }: Attempt) {
-  const share = async (name: string) =>
-    Number((await get<{ value: string }>(hosts, 'settings', `storage-${name}-percentage`)).value) / 100;
-  const [minimal, allocatable] = await Promise.all([share('minimal-available'), share('over-provisioning')]);
+  const roomOn = await diskRoomReader((name) => get(hosts, 'settings', name), marginPercent);
   return async () =>
-    (await get<{ items: Node[] }>(hosts, 'nodes')).items
+    (await get<{ items: NodeDisks[] }>(hosts, 'nodes')).items
       .filter(({ metadata }) => readyNodes.includes(metadata.name))
-      .flatMap(({ metadata, spec, status }) =>
-        Object.entries(status?.diskStatus ?? {}).map(([id, disk]) => {
-          const { storageMaximum = 0, storageAvailable = 0, storageScheduled = 0 } = disk;
-          return {
-            node: metadata.name,
-            replicas: Object.keys(disk.scheduledReplica ?? {}),
-            spare: storageAvailable - storageMaximum * minimal,
-            unallocated: (storageMaximum - (spec.disks?.[id]?.storageReserved ?? 0)) * allocatable - storageScheduled,
-          };
-        }),
-      );
+      .flatMap(roomOn);
 }
 
 async function snapshotTaken(hosts: VolumeHosts, name: string): Promise<void> {
