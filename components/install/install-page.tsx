@@ -7,9 +7,11 @@ import { InterruptedBackup } from '@/components/review/interrupted-backup';
 import { PlanTotals } from '@/components/review/plan-totals';
 import { ReviewFrame } from '@/components/review/review-frame';
 import { totalsOf } from '@/components/review/totals';
+import { VolumeCapacity } from '@/components/review/volume-capacity';
 import { Topology } from '@/components/topology/topology';
 import { useHostFailureNotes } from '@/components/topology/use-losses';
 import { PageHeader } from '@/components/ui/page-header';
+import { plannedCapacity } from '@/lib/modules/storage/longhorn/capacity';
 import { isDownloadCheck } from '@/lib/preflight/download-checks';
 import { CheckSteps } from './check-steps';
 import { FindingLines } from './finding-lines';
@@ -43,6 +45,7 @@ export function InstallPage(data: InstallData) {
           <CheckSteps {...{ data, auto }} />
           {checked && busyRun === null && <FindingLines data={data} />}
           {checked && totals.unknown.length === 0 && <PlanTotals totals={totals} />}
+          {checked && <VolumeCapacity capacity={plannedCapacity(plan, facts)} />}
           {checked && downloads && !data.findings.some(({ id }) => isDownloadCheck(id)) && (
             <ArtifactCard {...{ planId, ...downloads }} mayAsk={rights.edit} search={actions.searchArtifacts} />
           )}

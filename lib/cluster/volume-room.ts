@@ -1,4 +1,6 @@
 import { traitsOf } from '@/lib/modules/of-plan';
+import { diskWarningPercent } from '@/lib/plan/hosts/disk-needs';
+import { replicatedCapacity } from '@/lib/plan/hosts/replicated-capacity';
 import type { Plan } from '@/lib/plan/schema';
 import type { StorageReading } from './readings';
 
@@ -8,21 +10,11 @@ export type VolumeCapacity = {
   of: number;
   /** Whether volumes reserve their full size, as on Longhorn, or consume only the space that their data uses. */
   reserved: boolean;
+  /** Whether data already fills a disk to its warning level, so that more over-provisioning is no remedy. */
+  disksFull?: boolean;
   /** Claims whose volumes can't be created for lack of capacity. */
   unplaced: string[];
 };
-
-/**
- * Returns the usable capacity when each replica must be on a different host. Space on the largest hosts counts only as
- * far as the other hosts can replicate it.
- */
-function replicated(hosts: number[], copies: number): number {
-  const sorted = hosts.toSorted((a, b) => b - a);
-  const limits = sorted
-    .slice(0, copies)
-    .map((_, skipped, { length }) => sorted.slice(skipped).reduce((sum, bytes) => sum + bytes) / (length - skipped));
-  return Math.min(...limits);
-}
 
 /** Null while the capacity can't be read; undefined for storage that doesn't report it. */
 export function computeVolumeCapacity(
@@ -31,13 +23,14 @@ export function computeVolumeCapacity(
 ): VolumeCapacity | null | undefined {
   const copies = traitsOf('storage', storage.kind).replication?.(storage as never);
   if (!copies) return undefined;
-  const { allocatable = [], pool, unplaced = [] } = reading ?? {};
+  const { allocatable = [], pool, disks = {}, unplaced = [] } = reading ?? {};
   if (pool) return { left: pool.left / copies, of: pool.of / copies, reserved: false, unplaced };
   if (allocatable.length === 0) return null;
   const total = (key: 'left' | 'of') =>
-    replicated(
+    replicatedCapacity(
       allocatable.map((node) => node[key]),
       copies,
     );
-  return { left: total('left'), of: total('of'), reserved: true, unplaced };
+  const disksFull = Object.values(disks).some(({ used, of }) => 100 * used >= diskWarningPercent * of);
+  return { left: total('left'), of: total('of'), reserved: true, disksFull, unplaced };
 }

@@ -4,6 +4,7 @@ import type { Accepted, Plan } from './schema';
 /** Values that are ignored when matching an acceptance, because they vary between measurements. */
 const measured: Readonly<Record<string, readonly string[]>> = {
   'plan.time.skew': ['found'],
+  'plan.storage.capacity': ['dataGib'],
   // Earlier releases reported the path as /var/lib.
   'plan.disk.size': ['path'],
   // Changes to the limit's type or source don't invalidate the acceptance.

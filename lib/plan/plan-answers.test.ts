@@ -71,7 +71,7 @@ test('rejects undersized hosts and accepts the minimum host size', () => {
       plan,
       sampleFactsOf(plan, (facts) => Object.assign(facts, { cpus, memoryBytes: gib * 2 ** 30 })),
     )?.problem;
-  expect([short(cpus, memoryGib * 0.9), short(2, 8), short(4, 4.5)]).toEqual([undefined, 'surge', 'lost']);
+  expect([short(cpus, memoryGib * 0.9), short(2, 8), short(4, 5.5)]).toEqual([undefined, 'surge', 'lost']);
 });
 
 test('reports invalid addresses by field and allows empty ones', () => {

@@ -100,8 +100,11 @@ const stopped = {
 };
 const nfsDown = { nfs: successfulReading({ address: 'there', state: 'down', ms: null, found: '' } as const, 0) };
 const etcdSpace = (full: boolean) => ({ etcdSpace: successfulReading({ bytes: 90, used: 9, of: 99, full }, 0) });
-const room = (left: number) => ({
-  storage: successfulReading({ state: 'up' as const, found: '', allocatable: [{ left: left * gib, of: 70 * gib }] }, 0),
+const room = (left: number, disks = {}) => ({
+  storage: successfulReading(
+    { state: 'up' as const, found: '', disks, allocatable: [{ left: left * gib, of: 70 * gib }] },
+    0,
+  ),
 });
 
 const fullVolume = (expandable: boolean) => (view: ClusterView) => {
@@ -194,7 +197,10 @@ const cases: Record<ProblemKind, [Case, ...Case[]]> = {
       { plan: longhorn, readings: room(0), also: fullVolume(true) },
     ],
   ],
-  'volume-room': [['little room', 'storage-settings', { plan: longhorn, readings: room(10) }]],
+  'volume-room': [
+    ['little room', 'storage-settings', { plan: longhorn, readings: room(10) }],
+    ['full disks', 'free-space', { plan: longhorn, readings: room(0, { 'node-1': { used: 92, of: 100 } }) }],
+  ],
   certificates: [
     ['a near expiry', 'renew-certificates', { now: 360 * dayMs }],
     ['the same while a host is off for maintenance', 'end-maintenance', { now: 360 * dayMs, maintenance: off, off }],

@@ -1,3 +1,4 @@
+import { diskWarningPercent } from '@/lib/plan/hosts/disk-needs';
 import type { DiskUse } from '../readings';
 import type { ClusterView } from '../view';
 import { type Cluster, operationAction } from './actions';
@@ -9,7 +10,7 @@ const dayMs = 86_400_000;
  * Disk usage thresholds in percent. Longhorn stops creating replicas at 75%, and the kubelet evicts pods at 85% of the
  * image filesystem.
  */
-const limits = { host: { warning: 70, critical: 85 }, volume: { warning: 80, critical: 95 } };
+const limits = { host: { warning: diskWarningPercent, critical: 85 }, volume: { warning: 80, critical: 95 } };
 /** Percentage points that usage must fall below the threshold to resolve a disk problem. Prevents flapping alerts. */
 const hysteresis = 3;
 
@@ -23,7 +24,8 @@ const storageSettings = ({ planId }: Cluster): ProblemAction => ({
 
 function remedyOf(cluster: Cluster, { volumeRoom }: ClusterView, { expandable, name }: DiskUse): ProblemAction {
   if (!expandable) return freeSpace;
-  if (volumeRoom?.reserved && volumeRoom.left < 2 ** 30) return storageSettings(cluster);
+  if (volumeRoom?.reserved && volumeRoom.left < 2 ** 30)
+    return volumeRoom.disksFull ? freeSpace : storageSettings(cluster);
   return operationAction(cluster, 'expand-volume', 'expand-volume', { volume: name }) ?? freeSpace;
 }
 
@@ -31,20 +33,21 @@ function remedyOf(cluster: Cluster, { volumeRoom }: ClusterView, { expandable, n
 export function volumeCapacityProblems(cluster: Cluster, { volumeRoom }: ClusterView): Findings {
   const kind = 'volume-room';
   if (!volumeRoom) return { problems: [], undecided: volumeRoom === null ? [`${kind}/`] : [] };
-  const { left, of, reserved, unplaced } = volumeRoom;
+  const { left, of, reserved, disksFull, unplaced } = volumeRoom;
   const percent = Math.floor((100 * (of - left)) / of);
   const undecided = percent >= limits.volume.warning - hysteresis ? [`${kind}/low`] : [];
   const count = unplaced.length;
   if (count === 0 && percent < limits.volume.warning) return { problems: [], undecided };
   const found = [...unplaced.slice(0, 5), ...(count > 5 ? ['…'] : [])].join(', ');
+  const advice = disksFull ? 'full' : reserved ? 'yes' : 'no';
   const problem: Problem = {
     // Use separate IDs, so that an unschedulable volume raises a new alert after the low capacity warning.
     id: `${kind}/${count > 0 ? 'none' : 'low'}`,
     topic: 'disks',
     kind,
     severity: 'warning',
-    values: { free: Math.floor(left / 2 ** 30), percent, count, found, reserved: reserved ? 'yes' : 'no' },
-    action: storageSettings(cluster),
+    values: { free: Math.floor(left / 2 ** 30), percent, count, found, reserved: advice },
+    action: disksFull ? freeSpace : storageSettings(cluster),
     holdSeconds: count > 0 ? 60 : 600,
   };
   return { problems: [problem], undecided };

@@ -71,6 +71,9 @@ export function evaluateBundleSpace(
 /** kURL's warning threshold for disk usage, in percent. It leaves space for images and logs. */
 const usedWarnAbove = 60;
 
+/** Disk usage in percent from which an installed cluster raises an alert. */
+export const diskWarningPercent = 70;
+
 /** Folders that grow after an install. Each may be a separate file system. */
 export const growingFolders = ['/', '/var/lib', '/var/lib/containerd', '/var/lib/kubelet', '/var/lib/etcd'];
 

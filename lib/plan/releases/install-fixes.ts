@@ -16,6 +16,8 @@ export const installFixes = [
   'rainbond-plugins',
   'host-network',
   'build-cache',
+  'volume-capacity',
+  'longhorn-memory',
 ] as const;
 
 export type InstallFix = (typeof installFixes)[number];

@@ -44,6 +44,11 @@ describe('plan.update', () => {
   test.each<[string, Edit, string[]]>([
     ['every feature', () => {}, []],
     [
+      'its own over-provisioning',
+      ({ storage }) => Object.assign(storage, { overProvisioningPercent: 100 }),
+      ['volume_capacity'],
+    ],
+    [
       'no admin networks',
       (plan) => delete plan.adminNetworks,
       ['ipv6_isolation', 'protection_watch', 'rainbond_plugins'],

@@ -32,6 +32,13 @@ const scopes: Record<InstallFix, Scope> = {
   'protection-watch': { affects: restrictsAdminAccess },
   'rainbond-plugins': { affects: (plan) => restrictsAdminAccess(plan) && Boolean(rainbondOf(plan).privateNamespace) },
   'build-cache': { affects: limitsBuildCache },
+  'volume-capacity': {
+    affects: ({ storage }) =>
+      'productionSettings' in storage && storage.productionSettings === true && !storage.overProvisioningPercent,
+  },
+  'longhorn-memory': {
+    affects: ({ storage }) => 'productionSettings' in storage && storage.productionSettings === true,
+  },
   'console-https': { affects: (plan) => consoleTlsOf(plan) !== null },
   'new-volumes': { affects: (plan) => redirectedClassOf(plan) !== null },
   'open-files': { affects: (plan) => distributionOf(plan).made },

@@ -117,6 +117,6 @@ describe('plan.hosts.headroom', () => {
       .map(({ severity, values }) => `${severity} ${values.problem}`);
   };
   test('warns about missing failover capacity only below the minimum host size', () => {
-    expect([said(4, 7.3), said(4, 4.5), said(2, 8)]).toEqual([[], ['warn lost'], ['warn surge']]);
+    expect([said(4, 7.3), said(4, 5.5), said(2, 8)]).toEqual([[], ['warn lost'], ['warn surge']]);
   });
 });

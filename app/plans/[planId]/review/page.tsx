@@ -8,11 +8,13 @@ import { lossTable } from '@/components/review/loss-table';
 import { PlanTotals } from '@/components/review/plan-totals';
 import { HostFailureImpactTable } from '@/components/review/survival-table';
 import { totalsOf } from '@/components/review/totals';
+import { VolumeCapacity } from '@/components/review/volume-capacity';
 import { Icon } from '@/components/ui/icons';
 import { emptySimulationParameters } from '@/components/what-if/failing-address';
 import { requireUser } from '@/lib/auth/current-user';
 import { allowed } from '@/lib/auth/permissions';
 import { loadInstalledState } from '@/lib/cluster/installed';
+import { plannedCapacity } from '@/lib/modules/storage/longhorn/capacity';
 import { maintenanceRefusal } from '@/lib/operations/enter-maintenance/guard';
 import { loadReview } from '@/lib/operations/install/load-review';
 import { prepareInstallFromReview } from '@/lib/operations/install/prepare';
@@ -52,6 +54,7 @@ export default async function Page({ params }: { params: Promise<{ planId: strin
     <OperationReview {...{ planId, user, tools, prepared }} name={restoring ? 'restore-platform' : 'install'}>
       {offered && <RestoreOffer planId={planId} />}
       <PlanTotals totals={totalsOf(plan, facts)} />
+      {review.before?.storage.kind !== plan.storage.kind && <VolumeCapacity capacity={plannedCapacity(plan, facts)} />}
       <ChartSourceSummary plan={plan} />
       {artifacts && (
         <ArtifactCard

@@ -13,11 +13,20 @@ export const dataFolder = '/var/lib/longhorn';
 export const legacyOverProvisioningPercent = 1000;
 
 /**
- * Returns the maximum total volume size per disk, as a percentage of usable space. At 100%, even full volumes can't
- * fill the disk.
+ * Longhorn allocates a volume's full size, and most volumes are nearly empty. This lets a 100 GB disk hold ten default
+ * volumes beside Rainbond's, a backup's clones and a restore's copy. The disk alerts cover real use.
  */
+const defaultOverProvisioningPercent = 300;
+
+/**
+ * Memory for all of Longhorn's pods on a node, in MiB. The manager requests it, because Longhorn has no setting for the
+ * instance manager's request, and a kubelet reservation would shrink the cgroup that these pods run in.
+ */
+export const nodeMemoryMib = 1024;
+
+/** Returns the maximum total volume size per disk, as a percentage of usable space. */
 export const overProvisioningOf = ({ overProvisioningPercent, productionSettings }: Longhorn): number =>
-  overProvisioningPercent ?? (productionSettings ? 100 : legacyOverProvisioningPercent);
+  overProvisioningPercent ?? (productionSettings ? defaultOverProvisioningPercent : legacyOverProvisioningPercent);
 
 /** Longhorn's defaults for reserved disk space and for the free space needed to schedule a volume. */
 const reservedPercent = 30;
@@ -27,9 +36,17 @@ export const freePercent = 25;
 export const neededGib = (storage: Longhorn, copiesGib: number): number =>
   Math.ceil((copiesGib * 100 * 100) / ((100 - reservedPercent) * overProvisioningOf(storage)));
 
-/** GiB of data that volumes can write to a file system before Longhorn stops scheduling replicas on it. */
+/** Total size in GiB of the replicas that Longhorn schedules on a file system. */
+export const allocatableGib = (storage: Longhorn, sizeGib: number): number =>
+  (sizeGib * (100 - reservedPercent) * overProvisioningOf(storage)) / (100 * 100);
+
+/** Disk space left for images, clones and rebuilds when sizing claims and checking a platform restore. */
+const headroomPercent = 25;
+
+/** GiB of data that volumes can safely write to a file system. */
 export const usableGib = ({ sizeBytes, availableBytes }: Filesystem): number =>
   Math.max(
     0,
-    Math.min((sizeBytes * (100 - reservedPercent)) / 100, availableBytes - (sizeBytes * freePercent) / 100) / 2 ** 30,
+    Math.min((sizeBytes * (100 - reservedPercent)) / 100, availableBytes - (sizeBytes * headroomPercent) / 100) /
+      2 ** 30,
   );

@@ -5,7 +5,13 @@ import { testFix } from '@/lib/plan/fixes/testing';
 import { testRule } from '@/lib/plan/rules/testing';
 import { sampleFactsOf, samplePlan, withRainbond } from '@/lib/plan/samples';
 import { databaseSchema, type Plan, registrySchema, storageSchema } from '@/lib/plan/schema';
-import { planStorageLonghorn, planStorageRoom, planStorageSupport, setLonghornReplicas } from './rules';
+import {
+  planStorageCapacity,
+  planStorageLonghorn,
+  planStorageRoom,
+  planStorageSupport,
+  setLonghornReplicas,
+} from './rules';
 
 const copies = (replicas: number) => (plan: Plan) => {
   plan.storage = storageSchema.parse({ kind: 'longhorn', replicas });
@@ -148,6 +154,46 @@ const released = (plan: Plan) => {
   plan.storage = storageSchema.parse({ kind: 'longhorn' });
   Object.assign(plan.rainbond, { sizeClaims: undefined });
 };
+
+describe('plan.storage.capacity', () => {
+  const root = (size: number, free: number) =>
+    onFirst(({ filesystems }) => {
+      for (const each of filesystems)
+        Object.assign(each, { sizeBytes: size * 2 ** 30, availableBytes: free * 2 ** 30 });
+    });
+  const warning = (hosts: string[], values: object) => [
+    { severity: 'warn' as const, hosts, path: 'storage.kind', values: { estimated: 'yes', volumeGib: 10, ...values } },
+  ];
+  testRule(planStorageCapacity, {
+    accepted: [
+      { title: 'a 100 GB disk', template, facts: root(88, 76) },
+      { title: 'a small disk without Rainbond', plan: copies(3), facts: root(40, 30) },
+    ],
+    rejected: [
+      {
+        title: 'Ubuntu’s default layout of a 100 GiB disk',
+        template,
+        facts: root(47.9, 38.6),
+        findings: warning(['node-1'], { problem: 'disk', mount: '/', found: 47, needed: 100, volumes: 5, dataGib: 9 }),
+      },
+      {
+        title: 'the minimum disk without over-provisioning',
+        template,
+        plan: ({ storage }) => Object.assign(storage, { overProvisioningPercent: 100 }),
+        facts: root(100, 80),
+        findings: warning([], { problem: 'settings', volumes: 0, dataGib: 35 }),
+      },
+    ],
+  });
+
+  test('after the install, warns only about an added host', () => {
+    const plan = samplePlan(() => {}, template);
+    const check = (hosts: Plan['hosts']) =>
+      planStorageCapacity.check({ plan, facts: root(48, 38)(plan), bundle: null, installed: { ...plan, hosts } });
+    expect(check(plan.hosts)).toEqual([]);
+    expect(check(plan.hosts.slice(1))).toMatchObject([{ hosts: ['node-1'], values: { estimated: 'no' } }]);
+  });
+});
 
 describe('plan.storage.support', () => {
   testRule(planStorageSupport, {

@@ -2,11 +2,13 @@ import { z } from 'zod';
 import { hostId, schedulable } from '@/lib/plan/availability/holders';
 import { fix } from '@/lib/plan/fixes/fix';
 import { dataFilesystem } from '@/lib/plan/hosts/data-folder';
+import { minimumHost } from '@/lib/plan/hosts/host-needs';
 import { volumeDiskGib } from '@/lib/plan/hosts/host-share';
 import { managesClaimSizes } from '@/lib/plan/rainbond/rainbond-claims';
 import { kubernetesMinor } from '@/lib/plan/releases/version';
 import { type RuleFinding, rule } from '@/lib/plan/rule';
 import { onExistingCluster } from '../../of-plan';
+import { plannedCapacity, plannedDisks } from './capacity';
 import { releaseOf } from './release';
 import { dataFolder, freePercent, legacyOverProvisioningPercent } from './room';
 
@@ -48,7 +50,9 @@ export const planStorageLonghorn = rule('plan.storage.longhorn', 'storage', ({ p
 export const planStorageRoom = rule('plan.storage.room', 'storage', ({ plan, facts }) => {
   const { storage } = plan;
   if (storage.kind !== 'longhorn') return [];
-  const needed = volumeDiskGib(plan);
+  // Rainbond's own volumes do fill up, so they must fit without the default over-provisioning.
+  const overProvisioningPercent = storage.overProvisioningPercent ?? (storage.productionSettings ? 100 : undefined);
+  const needed = volumeDiskGib({ ...plan, storage: { ...storage, overProvisioningPercent } });
   const holders = schedulable(plan);
   return plan.hosts.flatMap((host, index): RuleFinding[] => {
     const known = facts[host.name];
@@ -68,6 +72,33 @@ export const planStorageRoom = rule('plan.storage.room', 'storage', ({ plan, fac
     };
     return [{ severity: 'block', risk: true, hosts: [host.name], path: 'storage.kind', values }];
   });
+});
+
+/** The part of the minimum disk that remains if it is sold in GB and has boot and swap partitions. */
+const minimumFilesystemGib = minimumHost.diskGib * 0.8;
+/** The number of default volumes that the minimum disk is documented to hold. */
+const minimumVolumes = 10;
+
+/** Warns about disks below the documented size, and about settings that leave room for few volumes. */
+export const planStorageCapacity = rule('plan.storage.capacity', 'storage', ({ plan, facts, installed }) => {
+  const { storage } = plan;
+  if (storage.kind !== 'longhorn' || plan.rainbond.kind === 'none') return [];
+  // Alerts cover the hosts that Longhorn already runs on.
+  const running = installed?.storage.kind === 'longhorn' ? installed.hosts.map(({ name }) => name) : [];
+  const small = plannedDisks(plan, facts).flatMap((disk) =>
+    disk && disk.sizeGib < minimumFilesystemGib && !running.includes(disk.host) ? [disk] : [],
+  );
+  const capacity = running.length === 0 ? plannedCapacity(plan, facts) : null;
+  const few = storage.productionSettings && capacity && capacity.volumes < minimumVolumes;
+  const [smallest] = small.toSorted((a, b) => a.sizeGib - b.sizeGib);
+  if (!smallest && !few) return [];
+  const values = {
+    problem: smallest ? 'disk' : 'settings',
+    ...(smallest && { mount: smallest.mount, found: Math.floor(smallest.sizeGib), needed: minimumHost.diskGib }),
+    estimated: capacity ? 'yes' : 'no',
+    ...(capacity && { volumes: capacity.volumes, volumeGib: capacity.volumeGib, dataGib: capacity.dataGib }),
+  };
+  return [{ severity: 'warn', hosts: small.map(({ host }) => host), path: 'storage.kind', values }];
 });
 
 /** Enables production settings. Existing claims with the upstream sizes still need their original over-provisioning. */
@@ -116,4 +147,4 @@ export const planStorageSupport = rule('plan.storage.support', 'storage', ({ pla
   ];
 });
 
-export default [planStorageLonghorn, planStorageRoom, planStorageSupport];
+export default [planStorageLonghorn, planStorageRoom, planStorageCapacity, planStorageSupport];

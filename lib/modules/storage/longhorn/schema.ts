@@ -10,11 +10,11 @@ const schema = z.object({
   /** Name of the StorageClass. */
   storageClass: z.string().default('longhorn'),
   /**
-   * Disables over-provisioning, trims all volumes daily, and sets a CPU request for Longhorn's manager.
+   * Limits over-provisioning, trims all volumes daily, and reserves CPU and memory for Longhorn.
    */
   productionSettings: z.boolean().optional(),
   /**
-   * Maximum total size of the volumes on a disk, as a percentage of its usable space. Defaults to 100 with
+   * Maximum total size of the volumes on a disk, as a percentage of its usable space. Defaults to 300 with
    * `productionSettings`, and to 1000 otherwise.
    */
   overProvisioningPercent: z.number().int().min(100).max(10_000).optional(),

@@ -14,16 +14,16 @@ import { assertValidStorageClassName, checksumAnnotation, storageClassScripts } 
 import { hostSteps } from './host';
 import { classManifest, longhornNamespace, managerCpu, provisioner, settingsManifest, trimManifest } from './manifests';
 import { releaseOf } from './release';
-import { dataFolder, legacyOverProvisioningPercent, overProvisioningOf } from './room';
+import { dataFolder, legacyOverProvisioningPercent, nodeMemoryMib, overProvisioningOf } from './room';
 
 const folder = '/var/lib/slipway/storage';
 const functions = scriptFile('lib/modules/storage/longhorn/longhorn.sh');
 
 /**
- * Adds the manager's CPU request to the upstream manifest. Patching it later would restart all managers during their
+ * Adds the manager's requests to the upstream manifest. Patching them later would restart all managers during their
  * first startup.
  */
-const withManagerCpu = `sed 's/^      - name: longhorn-manager$/&\\n        resources: {requests: {cpu: ${managerCpu}m}}/'`;
+const withRequests = `sed 's/^      - name: longhorn-manager$/&\\n        resources: {requests: {cpu: ${managerCpu}m, memory: ${nodeMemoryMib}Mi}}/'`;
 
 /** Bash that manages the trim job. Creating it requires Longhorn's webhook to be ready. */
 function trimming(wanted: boolean | undefined, path: string): string {
@@ -45,7 +45,7 @@ function longhorn(target: ServiceTarget, storage: ModuleSettings<'storage', 'lon
   const percent = overProvisioningOf(storage);
   const settingsText = settingsManifest(percent);
   const made = storageClassScripts(storageClass, provisioner, classFile);
-  const sum = sha256(found.sha256 + settingsText + (productionSettings ? trimManifest + managerCpu : ''));
+  const sum = sha256(found.sha256 + settingsText + (productionSettings ? trimManifest + withRequests : ''));
   const state = `${functions}
 ${scriptFile('lib/modules/storage/longhorn/release.sh', { release })}
 ${made.state}
@@ -77,7 +77,7 @@ keeps_release >&2
 ${percent < legacyOverProvisioningPercent ? 'volumes_fit >&2\n' : ''}# first, so that Longhorn begins with them
 kubectl apply --server-side --force-conflicts -f ${settings}
 ${applyWithRetryScript}
-without_replaced < ${upload.path} | ${productionSettings ? `${withManagerCpu} | ` : ''}apply_long -f - >/dev/null
+without_replaced < ${upload.path} | ${productionSettings ? `${withRequests} | ` : ''}apply_long -f - >/dev/null
 kubectl -n ${longhornNamespace} annotate --overwrite daemonset longhorn-manager ${checksumAnnotation}=${sum} >/dev/null
 fi
 ${made.make}

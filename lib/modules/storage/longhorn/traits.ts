@@ -2,10 +2,13 @@ import type { Plan, PlanHost } from '@/lib/plan/schema';
 import type { Traits } from '../../module';
 import { managerCpu } from './manifests';
 import { longhornRelease, releaseOf } from './release';
-import { dataFolder, neededGib, usableGib } from './room';
+import { dataFolder, neededGib, nodeMemoryMib, usableGib } from './room';
 
-const managerOn = ({ storage }: Plan, { roles }: PlanHost): number =>
-  storage.kind === 'longhorn' && storage.productionSettings && roles.includes('worker') ? managerCpu : 0;
+function requestsOn({ storage }: Plan, hosts: PlanHost[]) {
+  const reserves = storage.kind === 'longhorn' && storage.productionSettings;
+  const managers = reserves ? hosts.filter(({ roles }) => roles.includes('worker')).length : 0;
+  return { cpu: managers * managerCpu, memory: managers * nodeMemoryMib };
+}
 
 const traits: Traits<'storage', 'longhorn'> = {
   recommended: { productionSettings: true, release: longhornRelease },
@@ -19,8 +22,8 @@ const traits: Traits<'storage', 'longhorn'> = {
     return { name: 'Longhorn', image: 'longhorn-manager', release, kubernetes };
   },
   operations: { script: 'lib/modules/storage/longhorn/operations.sh', forgetsHosts: true },
-  requests: (plan) => ({ cpu: plan.hosts.reduce((sum, host) => sum + managerOn(plan, host), 0), memory: 0 }),
-  hostRequests: (plan, host) => ({ cpu: managerOn(plan, host), memory: 0 }),
+  requests: (plan) => requestsOn(plan, plan.hosts),
+  hostRequests: (plan, host) => requestsOn(plan, [host]),
   diskGib: (chosen, claimedGib, hosts) => neededGib(chosen, (claimedGib * Math.min(chosen.replicas, hosts)) / hosts),
   // Any disk may store a replica of every volume, so the smallest disk limits capacity.
   capacityGib(_chosen, workers) {
