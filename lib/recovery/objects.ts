@@ -96,12 +96,26 @@ export function oneTimeRequests(all: SavedObject[]): string[] {
     .map((object) => `${object.kind} ${object.metadata.namespace ? placeOf(object) : object.metadata.name}`);
 }
 
+/**
+ * Returns a test for objects that a restore omits because they were being deleted. A Terminating claim or volume still
+ * serves its pods, so it is restored, unless its namespace was being deleted too.
+ */
+export function deletedAmong(all: SavedObject[]): (object: SavedObject) => boolean {
+  const namespaces = all.flatMap(({ kind, metadata }) =>
+    kind === 'Namespace' && metadata.deletionTimestamp ? [metadata.name] : [],
+  );
+  return ({ kind, metadata: { namespace = '', deletionTimestamp } }) =>
+    namespaces.includes(namespace) ||
+    (Boolean(deletionTimestamp) && kind !== 'PersistentVolumeClaim' && kind !== 'PersistentVolume');
+}
+
 const knownOf = (all: SavedObject[], classes: Texts, storage?: RestoredStorage) => ({
   customGroups: new Set(all.flatMap(({ kind, spec }) => (kind === 'CustomResourceDefinition' ? [spec?.group] : []))),
   staticVolumes: new Map<string, string>(
     storage ? Object.entries(storage.volumes) : all.filter(isStatic).map(({ metadata }) => [metadata.name, '']),
   ),
   selecting: new Set(all.flatMap((each) => (each.kind === 'Service' && each.spec?.selector ? [placeOf(each)] : []))),
+  isDeleted: deletedAmong(all),
   claims: storage?.claims ?? {},
   classes,
 });
@@ -113,7 +127,7 @@ function stageOf(object: SavedObject, known: Known): ObjectStage | null {
   const { kind, metadata } = object;
   const { name, namespace, ownerReferences = [] } = metadata;
   const custom = known.customGroups.has(groupOf(object));
-  if (metadata.deletionTimestamp || isStorageGroup(groupOf(object))) return null;
+  if (known.isDeleted(object) || isStorageGroup(groupOf(object))) return null;
   if (kind === 'PersistentVolumeClaim') return isDisposableClaim(object) ? null : 'definitions';
   // Controllers recreate the objects that they own. But generated passwords must match the restored data.
   const owned = ownerReferences.some(({ controller }) => controller);

@@ -185,3 +185,19 @@ test('a restore waits for operator-managed workloads and claims that were active
     'shop claim/postgres-1 postgres-1',
   ]);
 });
+
+test('Terminating claims and volumes are restored as ordinary ones, except in a Terminating namespace', () => {
+  const deleted = { deletionTimestamp: '2026-01-01T00:00:00Z' };
+  const source = sourceOf([
+    savedObject('Namespace', 'leaving', {}, deleted),
+    savedObject('PersistentVolume', 'pv-static', { spec: { hostPath: { path: '/srv/a' } } }, deleted),
+    ...['shop/data', 'shop/static', 'leaving/old'].map((name) => savedClaim(name, {}, deleted)),
+  ]);
+  expect(restoredClaims(longhorn, source).map(({ claim, data }) => `${claim} ${data}`)).toEqual([
+    'data load',
+    'static load',
+  ]);
+  const objects = created(longhorn, source);
+  expect(objects.map(({ metadata }) => metadata.name)).toEqual(['pv-static', 'data', 'static']);
+  expect(JSON.stringify(objects)).not.toContain('deletionTimestamp');
+});

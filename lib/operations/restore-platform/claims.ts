@@ -2,7 +2,7 @@ import { traitsOf } from '@/lib/modules/of-plan';
 import { localStorageClassName, redirectedClassOf } from '@/lib/plan/rainbond/application-volumes';
 import type { Plan } from '@/lib/plan/schema';
 import type { Manifest } from '@/lib/recovery/manifest';
-import { isStatic, type SavedObject } from '@/lib/recovery/objects';
+import { deletedAmong, isStatic, type SavedObject } from '@/lib/recovery/objects';
 import { isDisposableClaim, pendingLabel, rainbondNamespace } from '@/lib/runbook/backup-scope';
 import { type ClaimSpec, type RestoredStorage, savedVolumeSchema } from '@/lib/runbook/transfer';
 import { claimSpecFor, planStorageClassName } from '../volumes/claim-spec';
@@ -57,6 +57,7 @@ export function restoredClaims(plan: Plan, source: Source): RestoredClaim[] {
   const { backup, catalog, objects, rehearsal } = source;
   const byKind = Map.groupBy(objects, ({ kind }) => kind);
   const find = (kind: string, name?: string) => byKind.get(kind)?.find(({ metadata }) => metadata.name === name);
+  const isDeleted = deletedAmong(objects);
   const copies = savedCopies(backup, catalog);
   const classes = new Map(Object.entries(replacedClasses(plan, source)));
   const oldNfsServers = (traitsOf('storage', plan.storage.kind).outside ? [] : (byKind.get('PersistentVolume') ?? []))
@@ -67,7 +68,7 @@ export function restoredClaims(plan: Plan, source: Source): RestoredClaim[] {
 
   const claims = (byKind.get('PersistentVolumeClaim') ?? []).flatMap((saved): RestoredClaim[] => {
     const { metadata, spec = {} } = saved;
-    if (metadata.deletionTimestamp || isDisposableClaim(saved)) return [];
+    if (isDeleted(saved) || isDisposableClaim(saved)) return [];
     const names = savedVolumeSchema
       .pick({ namespace: true, claim: true })
       .parse({ namespace: metadata.namespace, claim: metadata.name });

@@ -66,3 +66,11 @@ test('a second restore keeps the first safety copy, and annotations cannot injec
   expect(safetyCopyName({ namespace: 'shop', claim: 'data' }, kept)).toBe('data-before-restore-2');
   expect(safetyCopyName({ namespace: 'other', claim: 'data' }, kept)).toBe('data-before-restore-1');
 });
+
+test('a Terminating claim is backed up for as long as a pod uses it', () => {
+  const claims = ['shop/used', 'shop/unused'].map((name) => claim(name, {}, { deletionTimestamp: new Date() }));
+  expect(classifyVolumes({ claims, volumes, pods: [pod('used')] })).toMatchObject({
+    volumes: [{ claim: 'used', use: 'live' }],
+    leftOut: [{ claim: 'unused' }],
+  });
+});

@@ -46,6 +46,7 @@ export async function inspectVolumes(planId: string): Promise<ClusterVolumes | {
 export function classifyVolumes({ claims, volumes, pods }: Objects): ClusterVolumes {
   const used = new Map(pods.flatMap((pod) => claimsInUse(pod).map((name) => [name, pod])));
   const byName = new Map(volumes.map((volume) => [volume.metadata?.name, volume]));
+  const saved: V1PersistentVolumeClaim[] = [];
   const found: ClusterVolumes = { volumes: [], leftOut: [], kept: [], configured: [], together: [] };
   for (const object of claims) {
     const { namespace = '', name = '', labels, annotations, creationTimestamp } = object.metadata ?? {};
@@ -68,7 +69,8 @@ export function classifyVolumes({ claims, volumes, pods }: Objects): ClusterVolu
     if (object.status?.phase !== 'Bound') continue;
     const live = used.has(nameOf(claim));
     const volume = byName.get(object.spec?.volumeName);
-    const why = whyLeftOut(object, volume);
+    const why = whyLeftOut(object, live, volume);
+    if (!why) saved.push(object);
     const node = volume && nodeOf(volume);
     const provisioned = volume?.metadata?.annotations?.['pv.kubernetes.io/provisioned-by'];
     const { method, pauseSeconds } = claimSettings(object);
@@ -94,13 +96,7 @@ export function classifyVolumes({ claims, volumes, pods }: Objects): ClusterVolu
   const order = (each: Claim) => `${Number(each.namespace === rainbondNamespace)} ${nameOf(each)}`;
   for (const list of [found.volumes, found.leftOut, found.configured])
     list.sort((a, b) => (order(a) < order(b) ? -1 : 1));
-  return {
-    ...found,
-    together: claimConsistencyGroups(
-      claims.filter((each) => !whyLeftOut(each, byName.get(each.spec?.volumeName))),
-      pods,
-    ),
-  };
+  return { ...found, together: claimConsistencyGroups(saved, pods) };
 }
 
 /** Rainbond names a workload after the English names of its application and component. */
@@ -109,8 +105,13 @@ function workloadOf({ metadata }: V1Pod = {}): string {
   return owner?.kind === 'ReplicaSet' ? owner.name.replace(/-\w+$/, '') : (owner?.name ?? metadata?.name ?? '');
 }
 
-function whyLeftOut(claim: V1PersistentVolumeClaim, volume: V1PersistentVolume = {}): LeftOut['why'] | null {
-  if (isDisposableClaim(claim) || claim.metadata?.deletionTimestamp) return 'disposable';
+function whyLeftOut(
+  claim: V1PersistentVolumeClaim,
+  inUse: boolean,
+  volume: V1PersistentVolume = {},
+): LeftOut['why'] | null {
+  // A deleted claim stays Terminating for as long as a pod uses it, which can be months.
+  if (isDisposableClaim(claim) || (claim.metadata?.deletionTimestamp && !inUse)) return 'disposable';
   if (claim.spec?.volumeMode === 'Block') return 'block';
   if (isProvisionerExport(volume)) return 'export';
   return claimSettings(claim).method === 'exclude' ? 'excluded' : null;
