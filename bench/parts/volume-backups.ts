@@ -63,13 +63,12 @@ async function badRestores({ sh, save, load }: Host, trials: number) {
   const bad = { bad_restores: 0, restores: trials, bad_live_restores: 0, live_restores: Math.min(trials, liveTrials) };
   try {
     await sh(`${database}\nstart_database`);
-    let paused: SavedPart | undefined;
     for (let trial = 0, before = -1; trial < trials; trial++) {
-      const live = await save(`${pause}\nbefore_first_pass volume > since; save_folder data volume live`, paused);
+      const live = await save(`${pause}\nbefore_first_pass volume > since; save_folder data volume live`);
       const committed = Number(await sh(`${database}\nsql -c 'TABLE total'`));
       if (committed <= before) throw new Error('the writer has stopped');
       before = committed;
-      paused = await save(
+      const paused = await save(
         `${pause}\npause_pods bench 120 ${uid}; before_second_pass volume "$(< since)"; save_folder data volume paused; resume_pods bench`,
         live,
       );

@@ -15,6 +15,8 @@ export const savedPartSchema = z.object({
   /** The snapshot is a folder in the volumes repository. Otherwise it is one file in the main repository. */
   files: z.literal(true).optional(),
   method: z.enum(saveMethods).optional(),
+  /** When all files were last read, in milliseconds since the epoch. Only on a live copy whose content the next one may reuse. */
+  fullReadAt: z.number().optional(),
   /** The folder's own owner, mode and attributes: a gzipped tar archive of `.` alone. */
   root: z.base64().optional(),
   /** Why the volume wasn't saved with its intended method. `separate`: a database's snapshot may not match its pod's other volumes. */
@@ -27,6 +29,13 @@ export const savedPartSchema = z.object({
   component: z.string().optional(),
 });
 export type SavedPart = z.output<typeof savedPartSchema>;
+
+export const isPauseFailure = (fallback: SavedPart['fallback']): boolean =>
+  fallback === 'overrun' || fallback === 'probe' || fallback === 'pause-failed';
+
+/** Why a volume's copy is less reliable than it should be; undefined if it isn't. */
+export const weaknessOf = ({ fallback, method, database }: SavedPart) =>
+  fallback ?? (method === 'live' && database ? 'live-database' : undefined);
 
 const missingPartSchema = z.object({
   what: z.enum(['volume', 'build-folder', 'mysql', 'etcd', 'keys', 'objects', 'plan']),

@@ -3,6 +3,7 @@ import type { SavedPart } from '@/lib/recovery/manifest';
 import type { Repository } from '@/lib/recovery/repository';
 import { backupSettings } from '@/lib/recovery/settings';
 import type { HostShellResult } from '@/lib/recovery/volumes/host';
+import { reusableCopy } from '@/lib/recovery/volumes/parent';
 import { type FolderTransfer, loadOnHost, saveOnHost } from '@/lib/recovery/volumes/transfer';
 import { type RunHosts, withStrictMode } from '@/lib/runs/hosts-port';
 import { Semaphore } from '@/lib/runs/semaphore';
@@ -31,7 +32,7 @@ type Order = { host: string; script: string; signal?: AbortSignal };
 /**
  * Runs a script that calls `save_folder` for each part. The caller records the result, and waits for an unreachable host.
  *
- * @param order `parents`: snapshots to compare with, instead of those of the newest backup
+ * @param order `parents`: each part's snapshot to compare with, or undefined to read all its files. By default, a live copy uses the previous one
  * @throws StepFailure, BackupFailure, HostFailure
  */
 export async function saveFolders(
@@ -41,10 +42,14 @@ export async function saveFolders(
 ): Promise<Record<string, SavedPart>> {
   const { planId, held } = context.drive;
   const backups = (await backupSettings(planId))?.catalog.filter((backup) => backup.planId === planId) ?? [];
-  const previous = (part: string) => backups.map(({ parts }) => parts[part]).find((saved) => saved?.files)?.snapshot;
-  const parts = Object.fromEntries(order.parts.map((part) => [part, order.parents?.[part] ?? previous(part)]));
+  const now = Date.now();
+  const previous = (part: string) => reusableCopy(backups, part, now);
+  const parts = order.parents ?? Object.fromEntries(order.parts.map((part) => [part, previous(part)?.snapshot]));
   const save = (transfer: FolderTransfer) => saveOnHost(transfer, { parts, tags: tagsOf({ planId, id: held.runId }) });
-  return (await logged(context, repository, { ...order, part: order.parts.join(', ') }, save)).saved;
+  const { saved } = await logged(context, repository, { ...order, part: order.parts.join(', ') }, save);
+  for (const [part, each] of Object.entries(saved))
+    if (!order.parents && each.method === 'live') each.fullReadAt = previous(part)?.fullReadAt ?? now;
+  return saved;
 }
 
 /** Runs a script that calls `load_folder` or `check_saved_folder`. */

@@ -71,7 +71,12 @@ resume_pods() { # NAME
 # restic skips a file whose times are unchanged, but a write through mmap updates them only if the page was clean. So pages are flushed
 # before the first pass, and every file that changed since then gets a new ctime before the second.
 before_first_pass() { # FOLDER: prints the time for before_second_pass
-  echo $(($(date +%s) - 5))
+  local now stamp
+  now=$(date +%s)
+  # File times come from the clock of an NFS server, which may be behind.
+  if touch -ac "$1/" 2> /dev/null && stamp=$(stat -c %Z "$1/") && [ "$stamp" -lt "$now" ]; then now=$stamp; fi
+  # Pages of a memory file system are never clean, so all its files count as changed. The margin covers coarse timestamps.
+  case $(stat -f -c %T "$1/") in tmpfs | ramfs) echo 0 ;; *) echo $((now - 5)) ;; esac
   sync -f "$1" 2> /dev/null || sync
 }
 before_second_pass() { # FOLDER TIME

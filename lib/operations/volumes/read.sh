@@ -49,8 +49,36 @@ database_files=(
   'Oracle=control01\.ctl'
   'Dameng=dm\.ctl'
   'RocksDB/LevelDB=MANIFEST-[0-9]{6}'
+  'LMDB=(data|lock)\.mdb'
+  'H2=[^/]+\.(mv|h2)\.db'
+  'Derby=seg0/c[0-9a-f]+\.dat'
+  'Neo4j=neostore(\.transaction\.db\.[0-9]+)?'
+  'CouchDB=[^/]+\.couch'
+  'Firebird=[^/]+\.fdb'
+  'Prometheus=chunks_head'
+  'TDengine=vnode/vnodes\.json'
+  'Badger=KEYREGISTRY'
+  'Lucene=segments_[0-9a-z]{1,6}'
   'SQLite=[^/]+\.(sqlite3?|db-wal|db-journal)'
 )
+
+# Embedded databases can have any file name, but consist of whole pages and start with a signature.
+database_by_header() { # FOLDER DEPTH
+  local size file header until=$((SECONDS + 5))
+  while [ "$SECONDS" -lt "$until" ] && IFS=' ' read -r -d '' size file; do
+    [ $((size % 512)) = 0 ] || continue
+    header=$(timeout 5 od -An -v -w20 -tx1 -N20 "$file" 2> /dev/null) || continue
+    case ${header// /} in
+      53514c69746520666f726d6174203300*) echo SQLite ;;
+      *dec0efbe) echo LMDB ;;
+      *edda0ced) echo BoltDB ;;
+      ????????????????4455434b*) echo DuckDB ;;
+      *62310500???????? | *61150600????????) echo 'Berkeley DB' ;;
+      *) continue ;;
+    esac
+    return 0
+  done < <(timeout 5 find "$1/" -mindepth "$2" -maxdepth "$2" -type f -size +1 -printf '%s %p\0' 2> /dev/null)
+}
 
 # Level by level and for a limited time, because a volume may have millions of files.
 database_in() { # FOLDER
@@ -63,5 +91,11 @@ database_in() { # FOLDER
     for each in "${database_files[@]}"; do
       ! grep -aqE "/(${each#*=})\$" <<< "$found" || { echo "${each%%=*}"; return 0; }
     done
+  done
+  deadline=$((SECONDS + 15))
+  for depth in {1..6}; do
+    [ "$SECONDS" -lt "$deadline" ] || break
+    found=$(database_by_header "$1" "$depth")
+    [ -z "$found" ] || { echo "$found"; return 0; }
   done
 }

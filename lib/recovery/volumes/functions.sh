@@ -46,7 +46,10 @@ save_folder() ( # PART FOLDER METHOD
   ln -sfn "$PWD" "$link" && cd "$link" || exit 1
   export PWD
 
-  parent=$(< "$transfer_work/parents/$part")
+  # restic reuses a parent's content for files with unchanged times, and a parent can have new times with old content. A paused pass
+  # is the exception: its parent is the pass just before it, and pause.sh marks every file that may differ.
+  parent=''
+  [[ ! $method =~ ^(live|paused)$ ]] || parent=$(< "$transfer_work/parents/$part")
   if [ -n "$parent" ]; then base=--parent=$parent; else base=--force; fi
   summary=$(host_restic backup "${options[@]}" "$base" . 2> "$errors") || status=$?
   if [[ $status != 0 && -n $parent ]] && grep -qE 'repository index|repository could be damaged|failed to load snapshot' "$errors"; then

@@ -70,8 +70,8 @@ describe('with a folder as the target', { timeout: 180_000 }, () => {
     expect(bash('cat b/deep/file b/other; readlink link')).toBe('old\nb\n');
   });
 
-  test('unchanged files are neither read nor sent when the path has changed', async () => {
-    const second = await host().save('mv a moved; save_folder data moved idle; mv moved a', first);
+  test('a live copy neither reads nor sends unchanged files when the path has changed', async () => {
+    const second = await host().save('mv a moved; save_folder data moved live; mv moved a', first);
     expect(second.sent / first.sent).toBeLessThan(0.01);
     expect(JSON.parse(await runRestic(volumesAccess(access), ['cat', 'snapshot', second.snapshot]))).toMatchObject({
       paths: [`${home}/restic/folders/data`],
@@ -159,7 +159,7 @@ timeout 170 bash -c 'save_folder one a/deep paused'`;
 
   test('a previous snapshot that has lost its data does not fail the next backup', async () => {
     bash('rm -f target/volumes/{index/*,data/*/*}');
-    const again = await host().save('save_folder data a idle', first);
+    const again = await host().save('save_folder data a live', first);
     expect(await host().load('check_saved_folder', again)).toContain('readable');
   });
 

@@ -51,8 +51,9 @@ function hostsOf(context: StepContext, repository: Repository, { locate, script 
       const work = () => run(host, `${script}\n${command}`, options);
       return options?.once || options?.cleanup ? work() : context.patiently(work, context.signal, host);
     },
-    async save(host, part, command, { parent, signal }) {
-      const order = { host, script: `${script}\n${command}`, parts: [part], parents: { [part]: parent }, signal };
+    async save(host, part, command, { parent, incremental, signal }) {
+      const parents = incremental ? undefined : { [part]: parent };
+      const order = { host, script: `${script}\n${command}`, parts: [part], parents, signal };
       const { [part]: saved } = await context
         .patiently(() => saveFolders(context, repository, order), orCancel(signal), host)
         .catch((error) => {

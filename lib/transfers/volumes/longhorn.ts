@@ -3,7 +3,7 @@ import { diskRoomReader, type NodeDisks } from '@/lib/modules/storage/longhorn/d
 import { quote } from '@/lib/text/quote';
 import { type Attempt, mount, type Snapshot, type Source } from './source';
 import { cloneLabels, cloneNamespace } from './temporary';
-import { getJson, VolumeFailure, type VolumeHosts } from './volume-hosts';
+import { getJson, query, VolumeFailure, type VolumeHosts } from './volume-hosts';
 
 const namespace = 'longhorn-system';
 const apiVersion = 'longhorn.io/v1beta2';
@@ -90,7 +90,7 @@ async function snapshotTaken(hosts: VolumeHosts, name: string): Promise<void> {
  */
 async function olderSnapshotsPurged(hosts: VolumeHosts, volume: string): Promise<void> {
   const deleting = `kubectl get snapshots.longhorn.io -n ${namespace} -l longhornvolume=${volume} -o 'jsonpath={.items[*].metadata.deletionTimestamp}'`;
-  for (let waited = 0; waited < 60 && (await hosts.cluster(deleting)).trim(); waited += 5) await hosts.sleep(5);
+  for (let waited = 0; waited < 60 && (await query(hosts, deleting)).trim(); waited += 5) await hosts.sleep(5);
 }
 
 function cloneOf({ metadata, spec }: Volume, name: string) {

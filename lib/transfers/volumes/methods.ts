@@ -1,5 +1,5 @@
 import type { V1Pod } from '@kubernetes/client-node';
-import type { SavedPart } from '@/lib/recovery/manifest';
+import { isPauseFailure, type SavedPart } from '@/lib/recovery/manifest';
 import { snapshotStorageOf } from '@/lib/runbook/backup-scope';
 import { cephfsSnapshot } from './cephfs';
 import { longhornSnapshot } from './longhorn';
@@ -27,13 +27,21 @@ export async function saveInPlace(attempt: Attempt, sources: Source[], fallback?
   for (const source of sources) {
     const idle = source.users.length === 0 && !attempt.unsettled;
     const save = async () => {
-      const saved = await read(attempt, source, await locateVolume(attempt, source), idle ? 'idle' : 'live');
+      const incremental = !idle && source.settings.method !== 'dump';
+      const place = await locateVolume(attempt, source);
+      const saved = await read(attempt, source, place, idle ? 'idle' : 'live', { incremental });
       return idle || !fallback ? saved : { ...saved, fallback };
     };
     results.set(source, await save().catch(volumeFailure));
   }
   return results;
 }
+
+/** A `catch` handler that sets the reason of a VolumeFailure that has none. */
+const failAs = (usual: Fallback) => (error: unknown) => {
+  const { message, fallback = usual } = volumeFailure(error);
+  throw new VolumeFailure(message, fallback);
+};
 
 /** @throws VolumeFailure if any snapshot can't be taken or opened */
 async function readSnapshots(attempt: Attempt, sources: Source[], { paused = false } = {}): Promise<Results> {
@@ -44,7 +52,9 @@ async function readSnapshots(attempt: Attempt, sources: Source[], { paused = fal
     }),
   );
   const take = () => allFinished(snapshots.map((each) => each.take()));
-  await (paused ? whilePaused(attempt, sources, take) : take());
+  if (paused)
+    await whilePaused(attempt, sources, () => take().catch(failAs('snapshot-failed'))).catch(failAs('pause-failed'));
+  else await take();
   const results: Results = new Map();
   // One clone at a time needs the least space.
   for (const { source, name, open } of snapshots) {
@@ -82,17 +92,48 @@ export async function saveSnapshots(attempt: Attempt, sources: Source[]): Promis
   return results;
 }
 
-/**
- * Backs up claims with their pods paused. If there are several claims and all support snapshots, the pause lasts only
- * while the snapshots are taken.
- */
+/** Backs up claims with their pods paused. If all support snapshots, the pause lasts only while those are taken. */
 export async function savePaused(attempt: Attempt, sources: Source[]): Promise<Results> {
-  if (sources.length > 1 && sources.every(({ volume }) => snapshotStorageOf(volume))) {
-    const results = await readSnapshots(attempt, sources, { paused: true }).catch(volumeFailure);
+  if (sources.every(({ volume }) => snapshotStorageOf(volume))) {
+    const results = await readSnapshots(attempt, sources, { paused: true })
+      .catch((error) => snapshotWithoutPause(attempt, sources, volumeFailure(error)))
+      .catch(volumeFailure);
     if (!(results instanceof VolumeFailure)) return results;
     await attempt.hosts.say(`warning: copying the files instead of snapshots. ${results.message}`);
   }
   return copyPaused(attempt, sources);
+}
+
+/** After a failed pause, a single volume's snapshot is still from one point in time. Rethrows any other failure. */
+async function snapshotWithoutPause(attempt: Attempt, sources: Source[], failure: VolumeFailure): Promise<Results> {
+  const { fallback, message } = failure;
+  if (sources.length > 1 || !isPauseFailure(fallback)) throw failure;
+  await attempt.hosts.say(`warning: taking the snapshot without a pause. ${message}`);
+  const results = await readSnapshots(attempt, sources);
+  for (const [source, saved] of results)
+    if (!(saved instanceof VolumeFailure)) results.set(source, { ...saved, fallback });
+  return results;
+}
+
+/** The pause reads whatever changed during the pass before it, so a longer pass is followed by a short one. */
+const longPassMs = 30_000;
+
+/** Reads all files while the pods run. Only those that changed after `since` can differ from the result. */
+async function firstPass(attempt: Attempt, source: Source) {
+  const place = await locateVolume(attempt, source);
+  const pass = async (before = '', parent?: string) => {
+    const command = `folder=$(${place.folder})\n${before}\nbefore_first_pass "$folder"`;
+    const since = Number(await attempt.hosts.node(place.host, command, { seconds: 900 }));
+    return { source, place, since, first: await read(attempt, source, place, 'live', { parent }) };
+  };
+  const started = Date.now();
+  const full = await pass();
+  if (Date.now() - started < longPassMs) return full;
+  // The wait exceeds the margin of before_first_pass, so that these marks don't count as changes again.
+  const caughtUp = await pass(`before_second_pass "$folder" ${full.since}\nsleep 7`, full.first.snapshot).catch(
+    volumeFailure,
+  );
+  return caughtUp instanceof VolumeFailure ? full : caughtUp;
 }
 
 /**
@@ -102,13 +143,6 @@ export async function savePaused(attempt: Attempt, sources: Source[]): Promise<R
 async function copyPaused(attempt: Attempt, sources: Source[]): Promise<Results> {
   const { hosts } = attempt;
   const results: Results = new Map();
-  const firstPass = async (source: Source) => {
-    const place = await locateVolume(attempt, source);
-    const since = Number(
-      await hosts.node(place.host, `folder=$(${place.folder})\nbefore_first_pass "$folder"`, { seconds: 900 }),
-    );
-    return { source, place, since, first: await read(attempt, source, place, 'live') };
-  };
   type Pass = Awaited<ReturnType<typeof firstPass>>;
   const secondPass = async ({ source, place, since, first }: Pass, pods: V1Pod[], signal: AbortSignal) => {
     const shared = [...source.users, ...pods].some((pod) => nodeOf(pod) !== place.host);
@@ -122,7 +156,7 @@ async function copyPaused(attempt: Attempt, sources: Source[]): Promise<Results>
 
   const passes: Pass[] = [];
   for (const source of sources) {
-    const pass = await firstPass(source).catch(volumeFailure);
+    const pass = await firstPass(attempt, source).catch(volumeFailure);
     if (pass instanceof VolumeFailure) results.set(source, pass);
     else passes.push(pass);
   }

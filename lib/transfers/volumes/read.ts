@@ -2,6 +2,7 @@ import type { SavedPart } from '@/lib/recovery/manifest';
 import type { SaveMethod } from '@/lib/runbook/transfer';
 import { anyPodStarted, isActive, podsMountingClaims, uidOf } from './pods';
 import { type Attempt, listPods, type Source, type VolumeLocation } from './source';
+import type { Reuse } from './volume-hosts';
 
 /** A pod started or stopped, so the volume must be located again. */
 export class PodsChanged extends Error {}
@@ -23,6 +24,7 @@ export async function read(
   source: Source,
   place: VolumeLocation,
   method: SaveMethod,
+  { parent, incremental }: Reuse = {},
 ): Promise<SavedPart> {
   const { hosts } = attempt;
   const changed = async () => {
@@ -43,6 +45,8 @@ export async function read(
   const work = async () => {
     const database = (await hosts.node(place.host, `folder=$(${place.folder})\ndatabase_in "$folder"`)).trim();
     const saved = await hosts.save(place.host, source.part, saveCommand(source, place, method), {
+      parent,
+      incremental: incremental && !database,
       signal: stop.signal,
     });
     return { ...saved, ...(database && { database }) };

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { describe, expect, test } from 'vitest';
 import { pendingLabel } from '@/lib/runbook/backup-scope';
 import { FakeCluster, gib, samplePodWithClaims } from './testing/fake-cluster';
+import { VolumeFailure } from './volume-hosts';
 
 const live = (fallback: string) => ({ method: 'live', fallback });
 const removesAll = /remove_temporary slipway-backup-\w+$/;
@@ -55,6 +56,44 @@ describe('snapshots', () => {
     expect(await cluster.save()).toMatchObject({ data: { method: 'snapshot' } });
     expect(cluster.ran(/ConfigMap|snapshot create|mount_claims/)).toEqual(['ConfigMap', 'snapshot create']);
     expect(cluster.ran(/^a: folder=\$\(cephfs_snapshot.*save_folder/s)).toHaveLength(1);
+  });
+
+  test.each([
+    /get volumes.longhorn.io '?slipway-backup/,
+    /get nodes.longhorn/,
+    /get snapshots.*json$/,
+    /deletionTimestamp/,
+    /ready_nodes/,
+  ])('still uses the clone if the request %s fails three times', async (request) => {
+    let asked = 0;
+    const cluster = new FakeCluster({ data: { on: 'longhorn' } }).on(request, () => {
+      if (asked++ < 3) throw new VolumeFailure('etcdserver: leader changed');
+    });
+    expect((await cluster.save()).data?.method).toBe('snapshot');
+    expect(asked).toBeGreaterThan(3);
+  });
+
+  test('gives up a clone whose status can never be read', async () => {
+    const cluster = new FakeCluster({ data: { on: 'longhorn' } }).fails(/get volumes.longhorn.io '?slipway-backup/);
+    expect(await cluster.save()).toMatchObject({ data: live('snapshot-failed') });
+  });
+
+  const pausing = () => new FakeCluster({ data: { on: 'longhorn', method: 'pause' } });
+
+  test('a single claim that is set to pause is paused only for its snapshot', async () => {
+    const cluster = pausing();
+    expect((await cluster.save()).data?.method).toBe('snapshot');
+    expect(cluster.ran(/\w+_pods|Snapshot$|\bVolume$/).join()).toBe('pause_pods,Snapshot,resume_pods,Volume');
+  });
+
+  test.each([
+    [/resume_pods/, 'snapshot', 'overrun'],
+    [/pause_pods/, 'snapshot', 'pause-failed'],
+    [/Snapshot$/, 'paused', undefined],
+    [/mount_claims/, 'paused', undefined],
+  ])('if %s fails, such a claim is saved as %s instead of live', async (command, method, fallback) => {
+    const { data } = await pausing().fails(command).save();
+    expect([data?.method, data?.fallback]).toEqual([method, fallback]);
   });
 
   const dataAndLog = (method = 'pause') =>

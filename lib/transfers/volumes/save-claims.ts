@@ -7,7 +7,7 @@ import { type Results, saveInPlace, savePaused, saveSnapshots } from './methods'
 import { PodsChanged } from './read';
 import { type Attempt, listPods, readSource, type Source } from './source';
 import { TemporaryResources } from './temporary';
-import { VolumeFailure, type VolumeHosts, volumeFailure } from './volume-hosts';
+import { query, VolumeFailure, type VolumeHosts, volumeFailure } from './volume-hosts';
 
 export type ClaimsTransfer = Extract<Transfer, { kind: 'save-claims' }>;
 
@@ -25,7 +25,7 @@ export async function saveClaims(hosts: VolumeHosts, transfer: ClaimsTransfer): 
   for (let number = 1; ; number++) {
     const temporary = new TemporaryResources(hosts, prefix);
     try {
-      const [pods, nodes] = await Promise.all([listPods({ hosts, namespace }), hosts.cluster('ready_nodes')]);
+      const [pods, nodes] = await Promise.all([listPods({ hosts, namespace }), query(hosts, 'ready_nodes')]);
       const readyNodes = nodes.trim().split('\n');
       return await saveAll(
         { hosts, temporary, namespace, prefix, pods, readyNodes, unsettled: number === attempts },

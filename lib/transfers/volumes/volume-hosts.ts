@@ -9,6 +9,14 @@ export type CommandOptions = {
   cleanup?: true;
 };
 
+/** Which files a save may skip because their times are unchanged. By default it reads all. */
+export type Reuse = {
+  /** The snapshot of an earlier pass of this backup. */
+  parent?: string;
+  /** Compare with the previous backup's live copy. Never for a copy that must be consistent. */
+  incremental?: boolean;
+};
+
 /**
  * The interface that volume backups use to access hosts. Commands can call the transfer's bash functions. Methods
  * return the command's output or throw VolumeFailure.
@@ -18,12 +26,7 @@ export type VolumeHosts = {
   cluster(command: string, options?: CommandOptions): Promise<string>;
   node(host: string, command: string, options?: CommandOptions): Promise<string>;
   /** Runs a command that calls `save_folder`. The result becomes part of the backup only once it is recorded. */
-  save(
-    host: string,
-    part: string,
-    command: string,
-    options: { parent?: string; signal: AbortSignal },
-  ): Promise<SavedPart>;
+  save(host: string, part: string, command: string, options: Reuse & { signal: AbortSignal }): Promise<SavedPart>;
   record(part: string, saved: SavedPart): Promise<void>;
   say(text: string): Promise<void>;
   /** Rejects when the run is cancelled or the signal aborts. */
@@ -48,8 +51,22 @@ export function volumeFailure(error: unknown): VolumeFailure {
   throw error;
 }
 
+/** Together they outlast an etcd election or an API server's restart. */
+const retrySeconds = [1, 2, 4, 8, 15, 30, 30];
+
+/** Runs a command that only reads the cluster, and repeats it if the request fails. */
+export async function query(hosts: VolumeHosts, command: string): Promise<string> {
+  for (const seconds of retrySeconds) {
+    const result = await hosts.cluster(command).catch(volumeFailure);
+    if (typeof result === 'string') return result;
+    if (result.message.includes('(NotFound)')) throw result;
+    await hosts.sleep(seconds);
+  }
+  return hosts.cluster(command);
+}
+
 export const getJson = async <T>(hosts: VolumeHosts, what: string): Promise<T> =>
-  JSON.parse(await hosts.cluster(`kubectl get ${what} -o json`));
+  JSON.parse(await query(hosts, `kubectl get ${what} -o json`));
 
 /** Like Promise.all, but waits for all promises to settle before rejecting, so cleanup can't race with the work. */
 export async function allFinished<T>(work: Promise<T>[]): Promise<T[]> {
