@@ -1,6 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { tagsOf, unneededSnapshots } from './catalog';
-import { canRestorePlatform, contentOf, isPartial, type Manifest, manifestTag, withMissingParts } from './manifest';
+import {
+  canRestorePlatform,
+  contentOf,
+  isPartial,
+  type Manifest,
+  manifestTag,
+  type SavedPart,
+  withMissingParts,
+} from './manifest';
 import { expiredBackups } from './retention';
 
 const names = ['objects.json', 'mysql.sql.gz', 'grdata_n1', 'volume_a_b', 'volume_a_b.tar', 'volume_c_d'];
@@ -75,6 +83,25 @@ describe('retention', () => {
       [30, 0],
       [31, 30, 0],
     ]);
+  });
+
+  test.each<[string, Partial<SavedPart>[], number[]]>([
+    ['a database that is copied live', [{ method: 'live', database: 'Redis' }], [90, 89, 0]],
+    ['a volume without room for a clone', [{ method: 'live', fallback: 'no-room' }], [90, 89, 0]],
+    [
+      'a database that is recognized on some nights',
+      [{ method: 'live' }, { method: 'live', database: 'H2' }],
+      [90, 89, 0],
+    ],
+    ['separate snapshots', [{ method: 'snapshot', fallback: 'separate' }], [90, 89, 0]],
+    ['plain files that are copied live', [{ method: 'live' }], [90, 89]],
+  ])('after one consistent copy and 90 nights of %s, retains the right backups', (_title, nights, expected) => {
+    const night = (at: number, saved?: Partial<SavedPart>) =>
+      backup(at, [], { parts: { volume_a_b: { snapshot: `${at}`, bytes: 1, files: true, ...saved } } });
+    let kept = [night(0, { method: 'paused' })];
+    for (let day = 1; day <= 90; day++) kept = add(kept, night(day, nights[day % nights.length]), 2);
+    expect(times(kept)).toEqual(expected);
+    expect(times(add(kept, night(91, { method: 'paused' }), 2))).toEqual([91, 90]);
   });
 
   test('retains the backup that lists a volume’s last copy while the copy is missing from the target', () => {
