@@ -96,3 +96,21 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.cluster }} has no backup from the last two days."
+      - alert: ClusterVolumeBackupDegraded
+        expr: slipway_backup_volume_degraded == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.cluster }}: {{ $labels.volume }} was backed up with a weaker method ({{ $labels.reason }})."
+      - alert: ClusterBackupTargetMissing
+        expr: slipway_backup_volumes_without_target > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.cluster }} has application volumes, but no backup target."
+      - alert: ClusterClaimTerminating
+        expr: slipway_claims_terminating > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.cluster }}: a claim that is in use was deleted. Do not restart its pod."

@@ -54,6 +54,9 @@ const detailed: Problem['kind'][] = [
   'etcd-space',
   'capability-degraded',
   'backup',
+  'backup-partial',
+  'backup-method',
+  'backup-no-target',
   'schedule',
 ];
 
@@ -127,7 +130,7 @@ function ProblemNotice({ planId, problem, rights }: { planId: string; problem: P
     : problem.topic === 'backups'
       ? { label: t('cluster.overview.showBackups'), href: clusterTabUrl(planId, 'backups') }
       : { label: t('cluster.overview.showHosts'), href: clusterTabUrl(planId, 'hosts') };
-  const next = name === 'cluster' ? closerLook : (rights.start || name === 'run') && action;
+  const next = name === 'cluster' ? closerLook : (rights.start || name === 'run' || name === 'keep-claim') && action;
   return (
     <Notice
       tone={critical ? 'bad' : 'warn'}

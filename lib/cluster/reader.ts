@@ -149,6 +149,7 @@ export class ClusterReader {
       planId: this.#options.planId,
       ...view,
       applications: view.api.state === 'answering' ? this.applications.summary() : undefined,
+      claims: view.api.state === 'answering' ? this.applications.claims() : undefined,
       unreached: [...this.#route.unreached].map(([host, { code, values }]) => ({ host, code, values })),
       certificates: [...view.certificates, ...this.#ownCertificate].toSorted((a, b) => a.endsAt - b.endsAt),
       maintenance: this.#options.maintenance,

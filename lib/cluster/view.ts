@@ -2,6 +2,7 @@ import type { ClusterChangeEvent } from '@/lib/kubernetes/cluster-news';
 import type { NodeSnapshot } from '@/lib/kubernetes/objects-reading';
 import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
+import type { ClaimSummary } from './applications/claims';
 import type { ApplicationSummary } from './applications/component';
 import type { CertificateExpiry, DiskUse, EntryCertificates, EtcdSpace, HostProtection } from './readings';
 import type { VolumeCapacity } from './volume-room';
@@ -81,6 +82,8 @@ export type ClusterView = {
   rainbond: RainbondState | null;
   /** Absent until workloads are read, and while the Kubernetes API is unreachable. */
   applications?: ApplicationSummary | undefined;
+  /** Absent whenever `applications` is. */
+  claims?: ClaimSummary | undefined;
   points: HiddenFailurePoint[];
   /** Sorted by expiry, earliest first. Empty until read. */
   certificates: CertificateExpiry[];

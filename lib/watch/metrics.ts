@@ -2,6 +2,7 @@ import { Gauge, Registry } from 'prom-client';
 import { listChannels } from '@/lib/alerts/channels';
 import { mutedUntil, readMutes } from '@/lib/alerts/mutes';
 import { healthStates } from '@/lib/cluster/health/health';
+import type { ProblemKind } from '@/lib/cluster/health/problem';
 import { readSlipwayHealth } from './own-health';
 import { type HealthReport, readReports } from './reports';
 
@@ -30,6 +31,10 @@ const helps = {
   certificate_expiry_timestamp_seconds: 'When the certificate expires.',
   backup_last_success_timestamp_seconds: 'When the newest complete backup was taken; 0 without one.',
   backup_missing_parts: 'Parts that the newest platform backup lacks; above 0, it is partial.',
+  backup_degraded_volumes: 'Volumes whose newest copy used a fallback method, or is a live copy of a database.',
+  backup_volume_degraded: '1 for each such volume, with the method used and the reason.',
+  backup_volumes_without_target: 'Application volumes of a cluster that has no backup target.',
+  claims_terminating: 'Claims that were deleted, but that a pod still uses.',
   alert_channel_failing: '1 if the newest delivery attempt of the channel failed.',
   alert_channel_pending_messages: 'Messages that wait for delivery.',
   data_available_bytes: 'Free space in the data folder of Slipway.',
@@ -95,6 +100,13 @@ export async function metricsText(now = Date.now()): Promise<{ text: string; con
       of('certificate_expiry_timestamp_seconds', { kind, host }, endsAt / 1000);
     of('backup_last_success_timestamp_seconds', {}, (report.backupAt ?? 0) / 1000);
     of('backup_missing_parts', {}, report.backupMissing ?? 0);
+    const valuesOf = (wanted: ProblemKind) =>
+      report.problems.flatMap(({ kind, values }) => (kind === wanted ? [values] : []));
+    of('backup_degraded_volumes', {}, valuesOf('backup-method').length);
+    for (const { volume, method, reason } of valuesOf('backup-method'))
+      of('backup_volume_degraded', { volume: `${volume}`, method: `${method}`, reason: `${reason}` }, 1);
+    of('backup_volumes_without_target', {}, Number(valuesOf('backup-no-target')[0]?.count ?? 0));
+    of('claims_terminating', {}, valuesOf('claim-terminating').length);
   }
   for (const { id, name, failure, pending } of channels) {
     set('alert_channel_failing', { channel: name, channel_id: id }, failure !== null);

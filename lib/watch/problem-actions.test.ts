@@ -6,6 +6,7 @@ import { dayMs, disk, mysqlGroupSamplePlan, type Situation, sampleClusterView } 
 import type { Installed } from '@/lib/cluster/installed';
 import { emptyReading, failedReading, successfulReading } from '@/lib/cluster/reading';
 import type { ClusterView } from '@/lib/cluster/view';
+import { storeLiveDatabaseBackup } from '@/lib/operations/back-up-platform/testing/stored-backup';
 import { operationLink } from '@/lib/operations/link';
 import { addressOf, readForm } from '@/lib/operations/operation';
 import { prepare } from '@/lib/operations/prepare';
@@ -57,6 +58,7 @@ type State = Situation &
     maintenance?: string[];
     /** Form fields that declare hosts lost. The user must set them; the action's link must not prefill them. */
     declares?: Record<string, string>;
+    liveDatabase?: true;
     now?: number;
     bundle?: BundleIndex;
     own?: Parameters<typeof slipwayHealthProblems>[0];
@@ -123,6 +125,10 @@ const fullVolume = (expandable: boolean) => (view: ClusterView) => {
     })
     .answer('/api/v1/namespaces/shop/persistentvolumeclaims/data', claim);
 };
+
+function deletedClaim(view: ClusterView): void {
+  view.claims = { toBackUp: 1, terminating: [{ volume: 'shop/data', pod: 'db-0' }] };
+}
 
 function upgradeInRainbond(view: ClusterView): void {
   const image = 'goodrain/rbd-api:v6.9.3-release';
@@ -257,6 +263,9 @@ const cases: Record<ProblemKind, [Case, ...Case[]]> = {
     ['a failed platform backup', 'run', { backup: { kind: 'failed', number: 3 } }],
   ],
   'backup-partial': [['a missing part', 'back-up', { backup: { kind: 'partial', missing: [] } }]],
+  'backup-method': [['a live copy of a database', 'backup-methods', { liveDatabase: true }]],
+  'backup-no-target': [['an application volume', 'backup-target', { also: deletedClaim }]],
+  'claim-terminating': [['a deleted claim', 'keep-claim', { also: deletedClaim }]],
   copies: [['an unreachable target', 'cluster', { copies: { problem: { code: 'timeout' } } }]],
   schedule: [['a failed trial', 'run', { trial: failed }]],
   'run-failed': [['a failed install', 'run', { run: failed }]],
@@ -290,6 +299,7 @@ async function problemsIn(given: State) {
     startedAt: 0,
     finishedAt: 0,
   };
+  if (state.liveDatabase) await storeLiveDatabaseBackup(planId, plan);
   site.show({ ...state, plan });
   const view = { ...sampleClusterView(state), maintenance };
   for (const node of view.nodes)

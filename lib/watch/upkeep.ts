@@ -1,5 +1,6 @@
 import { openCluster, type Problem, type ProblemAction } from '@/lib/cluster/health/problem';
 import type { Installed } from '@/lib/cluster/installed';
+import { backUpPlatform } from '@/lib/operations/back-up-platform/operation';
 import { backupOverview } from '@/lib/operations/back-up-platform/overview';
 import { addressOf } from '@/lib/operations/operation';
 import { operationOf, operations } from '@/lib/operations/registry';
@@ -8,7 +9,9 @@ import { schedulesOf } from '@/lib/operations/schedules/schedules';
 import { copiesOf } from '@/lib/operations/snapshots/copies/schedule';
 import { snapshotOperations } from '@/lib/operations/snapshots/operations-of';
 import { allSnapshotsOf } from '@/lib/operations/snapshots/snapshots-of';
+import { backupSettings } from '@/lib/recovery/settings';
 import { activityOf } from './last-runs';
+import { volumeBackupProblems } from './volume-backups';
 
 /** A failed run that isn't retried is reported for a week. */
 const failedForMs = 7 * 86_400_000;
@@ -72,6 +75,7 @@ async function backupProblems(installed: Installed): Promise<Problem[]> {
     ];
   });
   problems.push(...(await platformBackupProblems(planId)));
+  if (backUpPlatform.offered(installed)) problems.push(...volumeBackupProblems(planId, await backupSettings(planId)));
   if (!copies.trouble) return problems;
   const values = { found: copies.trouble.problem.code };
   // Failed backup copies are retried every five minutes.

@@ -20,6 +20,7 @@ import { readingsOf } from '@/lib/cluster/applications/testing';
 import { mysqlGroupSamplePlan, type Situation, sampleClusterView } from '@/lib/cluster/health/testing';
 import type { Installed } from '@/lib/cluster/installed';
 import { emptyReading, failedReading, successfulReading } from '@/lib/cluster/reading';
+import { storeLiveDatabaseBackup } from '@/lib/operations/back-up-platform/testing/stored-backup';
 import { stopQueue } from '@/lib/runs/queue';
 import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
@@ -387,10 +388,19 @@ it('sends the heartbeat without storing or showing its URL in plain text', async
   expect(receiver.received).toHaveLength(2);
 });
 
+it('sends an alert for a database that was copied live', async () => {
+  await storeLiveDatabaseBackup(planId, mysqlGroupSamplePlan);
+  restart();
+  await pass(60);
+  expect(JSON.stringify(receiver.alerts())).toContain('Redis in shop/data was copied while running');
+});
+
 const rules = 'public/prometheus-rules.yml';
 
 it('exports every metric used by the example Prometheus rules', async () => {
   await database.db.plan.update({ where: { id: planId }, data: { name: 'a "b"\n' } });
+  await storeLiveDatabaseBackup(planId, mysqlGroupSamplePlan);
+  restart();
   const readings = readingsOf(mysqlGroupSamplePlan, [{ on: ['node-2'] }, { name: 'cart' }], { lost: off.off });
   await pass(10, { ...off, applications: summaryOf(componentsOf(mysqlGroupSamplePlan, readings)) });
   const { text } = await metricsText(now);
@@ -401,6 +411,9 @@ it('exports every metric used by the example Prometheus rules', async () => {
   expect(text).toContain('team="shop",application="",component="web",state="down"} 1\n');
   expect(text).toContain(`slipway_cluster_state${of},state="degraded"} 1\n`);
   expect(text).toContain(`slipway_cluster_survives_host_loss${of}} 0\n`);
+  expect(text).toContain(
+    `slipway_backup_volume_degraded${of},volume="shop/data",method="live",reason="live-database"} 1\n`,
+  );
   expect([...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name]) => name).sort()).toEqual(metricNames.toSorted());
   const used = readFileSync(rules, 'utf8').match(/(?<!:)\bslipway_\w+/g) ?? [];
   expect(used.length).toBeGreaterThan(10);

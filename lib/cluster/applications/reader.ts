@@ -6,6 +6,7 @@ import { longhornDriver, readVolumeReplicas } from '@/lib/kubernetes/workloads/v
 import type { Plan } from '@/lib/plan/schema';
 import { current, emptyReading, failedReading, type Reading, successfulReading } from '../reading';
 import { repeat } from '../repeat';
+import { type ClaimSummary, claimSummaryOf } from './claims';
 import type { ApplicationSummary, Component } from './component';
 import { type ApplicationReadings, componentsOf } from './components-of';
 import type { ConsoleNames } from './names';
@@ -95,6 +96,11 @@ export class ApplicationReader {
 
   summary(): ApplicationSummary | undefined {
     return this.live ? this.#evaluate()?.summary : undefined;
+  }
+
+  claims(): ClaimSummary | undefined {
+    const workloads = current(this.#workloads);
+    return workloads ? claimSummaryOf(workloads) : undefined;
   }
 
   /** @param maxAgeMs maximum age of cached names, routes and volume replicas */

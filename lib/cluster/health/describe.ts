@@ -37,6 +37,7 @@ export function describeProblem(
     if (kind !== 'capability-unknown') all.detail = textOf(t, `cluster.detail.${detail.key}`, detail.values);
   }
   if (missing) all.found = describeMissing(t, missing, Number(values.count));
+  if (kind === 'backup-method' && values.reason) all.found = textOf(t, `volumeBackup.fallback.${values.reason}`);
   if (kind === 'slipway-backup' && values.code)
     all.found = textOf(t, `settings.backups.problems.${values.code}`, values);
   if (values.operation) all.operation = textOf(t, `operations.${values.operation}.name`);

@@ -4,6 +4,7 @@ import { installedModel } from '../installed-model';
 import type { ClusterView } from '../view';
 import type { Cluster } from './actions';
 import { capabilityProblems, isCheckPending } from './capabilities';
+import { applicableUpkeep, claimProblems } from './claims';
 import { entryCertificateProblems } from './entry-certificates';
 import { hostProblems } from './hosts';
 import { certificateProblems, diskProblems, etcdSpaceProblems, volumeCapacityProblems } from './limits';
@@ -58,6 +59,7 @@ export function healthOf({ view, upkeep = [], now, ...cluster }: Input): Health 
     protectionProblems(cluster, view),
     diskProblems(cluster, view),
     volumeCapacityProblems(cluster, view),
+    claimProblems(view),
     certificateProblems(cluster, view, now),
     entryCertificateProblems(cluster, view, now),
     rainbondReleaseProblems(cluster, view),
@@ -69,7 +71,7 @@ export function healthOf({ view, upkeep = [], now, ...cluster }: Input): Health 
     problems: parts.flatMap((part) => part.problems),
     undecided: parts.flatMap((part) => part.undecided),
   });
-  const problems = [...found.problems, ...upkeep].toSorted((a, b) => rank(a) - rank(b));
+  const problems = [...found.problems, ...applicableUpkeep(upkeep, view)].toSorted((a, b) => rank(a) - rank(b));
   const state = stateOf(view, problems);
   return {
     state,

@@ -40,7 +40,12 @@ export type WorkloadPod = Named &
     antiAffinity: V1PodAffinityTerm[] | undefined;
   };
 
-export type WorkloadClaim = Named & { volume: string };
+export type WorkloadClaim = Named & {
+  volume: string;
+  terminating?: true;
+  /** The claim is a pod's scratch space, or its backup method is `exclude`. */
+  needsNoBackup?: true;
+};
 
 export type WorkloadVolume = {
   name: string;

@@ -110,9 +110,15 @@ function writesToHost(spec: V1PodSpec | undefined): boolean {
   );
 }
 
+const needsNoBackup = ({ metadata }: V1PersistentVolumeClaim) =>
+  metadata?.annotations?.['slipway.io/backup'] === 'exclude' ||
+  metadata?.ownerReferences?.some(({ kind }) => kind === 'Pod');
+
 export const summarizeClaim = (claim: V1PersistentVolumeClaim): WorkloadClaim => ({
   ...named(claim),
   volume: claim.spec?.volumeName ?? '',
+  ...(claim.metadata?.deletionTimestamp && { terminating: true }),
+  ...(needsNoBackup(claim) && { needsNoBackup: true }),
 });
 
 export function summarizeVolume({ metadata, spec = {} }: V1PersistentVolume): WorkloadVolume {

@@ -7,7 +7,7 @@ const database = { method: 'live', database: 'Redis' } as const;
 test.each([
   ['auto', database, true],
   ['live', database, true],
-  ['auto', { method: 'live', fallback: 'no-room' }, false],
+  ['auto', { method: 'live', fallback: 'no-room' }, true],
   ['auto', { ...database, method: 'snapshot' }, false],
   ['pause', { ...database, fallback: 'no-room' }, false],
   ['pause', { method: 'live', fallback: 'overrun' }, true],

@@ -4,7 +4,7 @@ import { ActionFailure } from '@/lib/auth/action-failure';
 import { askCluster } from '@/lib/cluster/open-reader';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { claimMethods, claimSettings, pauseSecondsSchema, settingAnnotations } from '@/lib/recovery/claim-settings';
-import { type Manifest, type SavedPart, savedPartSchema } from '@/lib/recovery/manifest';
+import { isPauseFailure, type Manifest, type SavedPart, savedPartSchema, weaknessOf } from '@/lib/recovery/manifest';
 import { backupSettings } from '@/lib/recovery/settings';
 import { savedVolumeSchema } from '@/lib/runbook/transfer';
 import { problemOf } from '../problem-of';
@@ -26,7 +26,7 @@ export const volumeMethodsSchema = z.object({
       last: lastSchema.nullable().describe('From the newest backup that has the volume'),
       warning: z
         .boolean()
-        .describe('A database was copied live or from separate snapshots, or the chosen pause or dump failed'),
+        .describe('A database was copied live or from separate snapshots, or a snapshot, pause or dump failed'),
     }),
   ),
 });
@@ -52,9 +52,7 @@ export async function volumeMethods(planId: string): Promise<VolumeMethods> {
 
 /** Whether the cluster must be read to show warnings. */
 export const mayHaveWarnings = async (planId: string): Promise<boolean> =>
-  (await ownBackups(planId)).some(({ parts }) =>
-    Object.values(parts).some((part) => isLiveDatabase(part) || part.fallback),
-  );
+  (await ownBackups(planId)).some(({ parts }) => Object.values(parts).some(weaknessOf));
 
 const isLiveDatabase = ({ method, database }: SavedPart) => method === 'live' && database !== undefined;
 
@@ -62,12 +60,12 @@ const isLiveDatabase = ({ method, database }: SavedPart) => method === 'live' &&
 export function withLastBackup(claim: ConfiguredClaim, backups: Pick<Manifest, 'parts'>[]): VolumeMethod {
   const saved = backups.map((backup) => savedFolder(backup, volumePart(claim))).find(Boolean);
   if (!saved) return { ...claim, last: null, warning: false };
-  const { fallback = '' } = saved;
+  const { fallback } = saved;
   // After a change of method, the next backup shows whether it works.
   const warning = {
-    auto: isLiveDatabase(saved) || fallback === 'separate',
+    auto: weaknessOf(saved) !== undefined,
     live: isLiveDatabase(saved),
-    pause: ['overrun', 'probe', 'pause-failed'].includes(fallback),
+    pause: isPauseFailure(fallback),
     dump: fallback === 'dump-failed',
     exclude: false,
   }[claim.method];

@@ -40,7 +40,7 @@ export default async function Page({ params }: TabProps) {
     backUpPlatform.offered(installed) ? backupOverview(planId) : null,
   ]);
   // These warnings already report the missing backup.
-  const noticed = overview?.warning?.kind === 'no-target' || overview?.warning?.kind === 'old';
+  const noticed = ['no-target', 'old', 'partial'].includes(overview?.warning?.kind ?? '');
   const update = missingFixesFinding(installed, stored.document);
   return (
     <OverviewTab
