@@ -445,6 +445,16 @@ export const scenarios: Scenario[] = [
     paths: [...longhorn, ...storageClients, 'e2e/template/**', 'lab/parts/template-size.sh'],
   },
   {
+    name: 'bad-month',
+    about: 'three seeds of twelve failures and operations, some overlapping, on the template cluster under writes',
+    command: spec('bad-month'),
+    // Part of a month must not be recorded as a pass.
+    env: { SLIPWAY_E2E_EVENTS: '', SLIPWAY_E2E_FROM: '' },
+    needs: ['longhorn', 'next-kubernetes'],
+    minutes: 360,
+    paths: ['{e2e,lab}/bad-month/**'],
+  },
+  {
     name: 'longhorn',
     about: 'Longhorn with two replicas: snapshot backups, a lost host, a wiped disk, a power cut, a removed host',
     command: spec('longhorn'),

@@ -85,6 +85,6 @@ test('records the real-rainbond label only for specs that use the real Rainbond'
   }
   expect(marked).toContain('e2e/smoke.lab.spec.ts');
   expect(marked).toEqual(
-    specs.filter((spec) => /(bundleWithRainbond|startMixedHosts)\(/.test(readFileSync(spec, 'utf8'))),
+    specs.filter((spec) => /(bundleWithRainbond|templateCluster)\(/.test(readFileSync(spec, 'utf8'))),
   );
 });

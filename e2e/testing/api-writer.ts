@@ -10,12 +10,12 @@ type Kubeconfig = {
 };
 
 /**
- * Creates a ConfigMap through the API's virtual IP twice a second until `stop` is called.
+ * Creates ConfigMaps through the API's virtual IP until `stop` is called.
  *
  * @param file path of a personal or admin kubeconfig
  * @param node a control plane that survives the test
  */
-export async function startWriting(file: string, node = 'node1'): Promise<Writer> {
+export async function startWriting(file: string, node = 'node1', pauseMs = 500): Promise<Writer> {
   const { clusters, users }: Kubeconfig = parse(await readFile(file, 'utf8'));
   const [{ cluster }] = clusters;
   const [{ user }] = users;
@@ -45,7 +45,7 @@ export async function startWriting(file: string, node = 'node1'): Promise<Writer
       asking.on('error', () => resolve(false));
       asking.end(JSON.stringify({ metadata: { name, labels: { written: run } } }));
     });
-  return startContinuousWriter(500, {
+  return startContinuousWriter(pauseMs, {
     write: (id) => post(`written-${run}-${id}`),
     async collect() {
       const there = await lab.kubectl(node, `get configmaps -l written=${run} -o name`);

@@ -17,8 +17,8 @@ export async function moveVipsAndPrimaryTo(facts: LabFacts, node: string): Promi
 }
 
 /** Starts clients that write to MySQL and the Kubernetes API. `node` must survive the test. */
-export async function startWriters(facts: LabFacts, node: string) {
+export async function startWriters(facts: LabFacts, node: string, pauseMs?: number) {
   const kubeconfig = test.info().outputPath('kubeconfig');
   await writeFile(kubeconfig, await lab.ssh(node, 'cat /etc/kubernetes/admin.conf'));
-  return { database: await startCommitting(facts, node), api: await startWriting(kubeconfig, node) };
+  return { database: await startCommitting(facts, node, pauseMs), api: await startWriting(kubeconfig, node, pauseMs) };
 }

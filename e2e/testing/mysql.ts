@@ -63,10 +63,10 @@ export async function makePrimary(facts: LabFacts, node: string): Promise<void> 
 }
 
 /**
- * Starts a client on `node` that commits ten rows per second. It uses Rainbond's account, and connects through the
+ * Starts a client on `node` that commits rows continuously. It uses Rainbond's account, and connects through the
  * Service and the host's proxy.
  */
-export async function startCommitting(facts: LabFacts, node: string): Promise<Writer> {
+export async function startCommitting(facts: LabFacts, node: string, pauseMs = 100): Promise<Writer> {
   const get = (what: string) => lab.kubectl(node, `-n slipway-database get ${what}`);
   const service = await get("service mysql -o 'jsonpath={.spec.clusterIP}'");
   const password = atob(await get("secret mysql -o 'jsonpath={.data.rainbond}'"));
@@ -108,7 +108,7 @@ export async function startCommitting(facts: LabFacts, node: string): Promise<Wr
   };
   const table = `written_${Date.now()}`;
   await insist(`CREATE TABLE IF NOT EXISTS ${table} (id INT PRIMARY KEY)`);
-  return startContinuousWriter(100, {
+  return startContinuousWriter(pauseMs, {
     write: async (id) => (await ask(`INSERT INTO ${table} VALUES (${id})`)) !== null,
     async collect() {
       const rows = await insist(`SELECT id FROM ${table}`);

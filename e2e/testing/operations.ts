@@ -175,9 +175,10 @@ export async function nextBundle(facts: LabFacts): Promise<string | null> {
   if (!existsSync(maker)) return null;
   const next = path.join(path.dirname(facts.bundle), 'bundle-next');
   await exec(maker, [next], { env: { ...process.env, LAB_BUNDLE: facts.bundle } });
-  // An install of the plan also needs the system packages and the add-ons' images, which are the same for both versions.
-  const shared = `cp -r "$0/packages" "$1/" && cp "$0"/images/stand-in-* "$1/images/" &&
-    grep -E ' (packages/|images/stand-in-)' "$0/sha256sums.txt" >> "$1/sha256sums.txt"`;
+  // An install of the plan also needs the packages, add-ons, storage and Rainbond, which are the same for both versions.
+  const shared = `cd "$0" && grep -vE ' images/(kube|etcd)-' sha256sums.txt | while read -r sum file; do
+    [ -e "$1/$file" ] || { cp --link --parents "$file" "$1" && echo "$sum  $file" >> "$1/sha256sums.txt"; } || exit 1
+  done`;
   await exec('bash', ['-c', shared, facts.bundle, next]);
   return next;
 }

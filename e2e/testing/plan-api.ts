@@ -29,7 +29,9 @@ export function planApi(page: Page, plan: string) {
       return lines.map(({ step, text }) => `${step}\t${text}`).join('\n');
     }
     return {
+      read,
       log,
+      retry: () => request('POST', `${path}/retry`, {}),
       cancel: () => request('POST', `${path}/cancel`, {}),
       async logs(text: string): Promise<void> {
         await expect
@@ -45,6 +47,8 @@ export function planApi(page: Page, plan: string) {
   }
 
   return {
+    /** Like `send`, with a path below /api/v1 instead of the plan. */
+    request,
     send,
     /** Waits until all runs have ended. */
     async idle(): Promise<void> {
