@@ -441,8 +441,14 @@ export const scenarios: Scenario[] = [
     command: spec('template'),
     needs: ['longhorn'],
     minutes: 100,
-    golden: ['first-template'],
-    paths: [...longhorn, ...storageClients, 'e2e/template/**', 'lab/parts/template-size.sh'],
+    golden: ['first-template', 'remove-leftover-replicas'],
+    paths: [
+      ...longhorn,
+      ...storageClients,
+      ...operation('remove-leftover-replicas'),
+      'e2e/template/**',
+      'lab/parts/template-size.sh',
+    ],
   },
   {
     name: 'bad-month',

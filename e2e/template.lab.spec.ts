@@ -2,6 +2,7 @@ import { expect, test } from '@playwright/test';
 import { templateCluster } from './template/cluster';
 import { testHostFailures } from './template/host-failures';
 import { kubectl, waitUntilWhole } from './template/hosts';
+import { testStorage } from './template/storage';
 import { testTenVolumes } from './template/ten-volumes';
 import { testTotalLoss } from './template/total-loss';
 import { testUpgrade } from './template/upgrade';
@@ -34,5 +35,6 @@ test('each application stores its data on a volume with a replica on every host'
 
 testUpgrade(cluster);
 testHostFailures(cluster);
+testStorage(cluster);
 testTenVolumes(cluster);
 testTotalLoss(cluster);

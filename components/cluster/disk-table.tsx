@@ -9,7 +9,7 @@ import { UsageBar } from './usage-bar';
 
 const gib = 2 ** 30;
 const mostRows = 30;
-/** Warn early: Longhorn creates no replicas on a disk that is 75% full. */
+/** Warn early: rebuilds and a backup's clones need free space. */
 const fullFrom = 0.7;
 
 const fullness = ({ used, of, inodes }: DiskUse) => Math.max(used / of, inodes ?? 0);

@@ -90,6 +90,14 @@ export type StorageReading = Pick<ServiceReading, 'state' | 'found'> & {
   pool?: { left: number; of: number };
   /** Claims whose volumes can't be scheduled because no disk has enough space. */
   unplaced?: string[];
+  /** All claims whose volumes have no usable replica. */
+  faulted?: string[];
+  /** Hosts on which the volumes in `found` need disk space to recover. */
+  fullHosts?: string[];
+  /** The disk usage from which replicas are no longer created or recovered. */
+  limitPercent?: number;
+  /** Replicas that occupy disk space although no volume uses them. */
+  leftovers?: { host: string; claim: string }[];
 };
 
 /** Disk usage in bytes, keyed by node name. */

@@ -26,6 +26,7 @@ export function viewOf({ plan, readings }: ObservedCluster): Omit<ClusterView, '
       disk.kind === 'volume' && expandable.has(disk.name) ? { ...disk, expandable: true } : disk,
     ),
     volumeRoom: computeVolumeCapacity(plan, current(readings.storage)),
+    leftoverReplicas: current(readings.storage)?.leftovers,
     vips: [readings.apiVip, readings.vip].flatMap((vip) => current(vip) ?? []),
     capabilities: evaluateCapabilities({ plan, readings }),
     rainbond: rainbond.value,

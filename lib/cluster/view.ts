@@ -75,6 +75,8 @@ export type ClusterView = {
   disks: DiskUse[];
   /** Storage capacity. Null while it can't be read, and absent if the storage backend doesn't report it. */
   volumeRoom?: VolumeCapacity | null | undefined;
+  /** Replicas that occupy disk space although no volume uses them. */
+  leftoverReplicas?: { host: string; claim: string }[] | undefined;
   /** The hosts that have the API and application virtual IPs, where known. */
   vips: { address: string; holders: string[] }[];
   capabilities: CapabilityStatus[];

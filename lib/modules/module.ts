@@ -144,7 +144,13 @@ type StorageTraits<C> = Common<C> & {
    * restore.
    */
   stateInEtcd?: { replicas: string; namespace: string; daemonSet: string };
-  /** A script with the parameter `node`. It defines `storage_is_whole`, and with `forgetsHosts` also `leave_host`, `storage_left_host`, `forget_host` and `storage_forgot_host`. */
+  /** The kubelet evicts pods below this percentage of free disk space, instead of its defaults of 10 and 15. */
+  evictionFreePercent?: number;
+  /**
+   * A script with the parameter `node`. It defines `storage_is_whole` (no replica is missing) and `storage_is_settled`
+   * (none that the storage can rebuild unaided), and with `forgetsHosts` also `leave_host`, `storage_left_host`,
+   * `forget_host` and `storage_forgot_host`.
+   */
   operations?: { script: string; forgetsHosts?: true };
   /** Disk space in GiB that each host needs for the claims. Absent if volumes are stored elsewhere. */
   diskGib?(chosen: C, claimedGib: number, hosts: number): number;

@@ -20,6 +20,7 @@ import type { Prepare, PreparedOperation } from './prepared';
 import { prepareRecovery } from './recover-mysql/prepare';
 import type { OperationName } from './registry';
 import { prepareRemoval } from './remove-host/prepare';
+import { prepareLeftoverRemoval } from './remove-leftover-replicas/prepare';
 import { prepareRenewal } from './renew-certificates/prepare';
 import { prepareReset } from './reset/prepare';
 import { prepareRestart } from './restart-hosts/prepare';
@@ -64,6 +65,7 @@ const prepares: Record<OperationName, Prepare<never>> = {
   'enter-maintenance': prepareMaintenance,
   'end-maintenance': prepareMaintenanceEnd,
   'expand-volume': prepareExpansion,
+  'remove-leftover-replicas': prepareLeftoverRemoval,
   drill: prepareDrill,
   reset: prepareReset,
 };

@@ -15,6 +15,7 @@ import { migrateConsole } from './migrate-console/operation';
 import type { Operation } from './operation';
 import { recoverMysql } from './recover-mysql/operation';
 import { removeHost } from './remove-host/operation';
+import { removeLeftoverReplicas } from './remove-leftover-replicas/operation';
 import { renewCertificates } from './renew-certificates/operation';
 import { reset } from './reset/operation';
 import { restartHosts } from './restart-hosts/operation';
@@ -57,6 +58,7 @@ const all = {
   'enter-maintenance': enterMaintenance,
   'end-maintenance': endMaintenance,
   'expand-volume': expandVolume,
+  'remove-leftover-replicas': removeLeftoverReplicas,
   drill,
   reset,
 } satisfies Record<string, Operation>;

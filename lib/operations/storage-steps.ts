@@ -48,7 +48,8 @@ export function storageRestartSteps({ storage }: Plan, whole: boolean): Draft[] 
   if (!stateInEtcd || !operations) return [];
   const { namespace, daemonSet } = stateInEtcd;
   const kubectl = (verb: string) => `kubectl -n ${namespace} ${verb} daemonset ${daemonSet}`;
-  const healthy = `${scriptFile(operations.script, { node: '' })}\n${waitFor}\nwait_for 3000 'healthy volumes' storage_is_whole`;
+  // A volume that was deleted after the snapshot returns without data, so missing replicas are only reported.
+  const healthy = `${scriptFile(operations.script, { node: '' })}\n${waitFor}\nwait_for 3000 'replicas to be rebuilt' storage_is_settled\nstorage_is_whole || echo 'Check these volumes on the cluster page'`;
   return [
     {
       action: 'storage-restart',

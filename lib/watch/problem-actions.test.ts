@@ -6,6 +6,7 @@ import { dayMs, disk, mysqlGroupSamplePlan, type Situation, sampleClusterView } 
 import type { Installed } from '@/lib/cluster/installed';
 import { emptyReading, failedReading, successfulReading } from '@/lib/cluster/reading';
 import type { ClusterView } from '@/lib/cluster/view';
+import { healthy, serveLonghorn } from '@/lib/modules/storage/longhorn/testing';
 import { storeLiveDatabaseBackup } from '@/lib/operations/back-up-platform/testing/stored-backup';
 import { operationLink } from '@/lib/operations/link';
 import { addressOf, readForm } from '@/lib/operations/operation';
@@ -130,6 +131,13 @@ function deletedClaim(view: ClusterView): void {
   view.claims = { toBackUp: 1, terminating: [{ volume: 'shop/data', pod: 'db-0' }] };
 }
 
+const needsSpace = { storage: successfulReading({ state: 'down' as const, found: 'shop/data', fullHosts: off }, 0) };
+
+function withOrphan(view: ClusterView): void {
+  view.leftoverReplicas = [{ host: 'n0', claim: 'data' }];
+  serveLonghorn(site.server, [{ orphan: 'data-0a1b2c3d' }, healthy]);
+}
+
 function upgradeInRainbond(view: ClusterView): void {
   const image = 'goodrain/rbd-api:v6.9.3-release';
   const own = '/apis/rainbond.io/v1alpha1/namespaces/rbd-system';
@@ -157,6 +165,7 @@ const cases: Record<ProblemKind, [Case, ...Case[]]> = {
   ],
   'capability-down': [
     ['a lost etcd majority', 'restore-etcd', { off: ['node-1', 'node-2'], declares: { on: 'node-3' } }],
+    ['volumes on full disks', 'free-space', { plan: longhorn, readings: needsSpace }],
     ['a full etcd', 'defragment-etcd', { readings: etcdSpace(true) }],
     [
       'a lost MySQL majority',
@@ -207,6 +216,7 @@ const cases: Record<ProblemKind, [Case, ...Case[]]> = {
     ['little room', 'storage-settings', { plan: longhorn, readings: room(10) }],
     ['full disks', 'free-space', { plan: longhorn, readings: room(0, { 'node-1': { used: 92, of: 100 } }) }],
   ],
+  'leftover-replicas': [['an orphan', 'remove-leftover-replicas', { plan: longhorn, also: withOrphan }]],
   certificates: [
     ['a near expiry', 'renew-certificates', { now: 360 * dayMs }],
     ['the same while a host is off for maintenance', 'end-maintenance', { now: 360 * dayMs, maintenance: off, off }],

@@ -10,6 +10,7 @@ type Repair =
   | 'expand-volume'
   | 'recover-mysql'
   | 'remove-host'
+  | 'remove-leftover-replicas'
   | 'renew-certificates'
   | 'restart-hosts'
   | 'restore-etcd'
@@ -43,6 +44,8 @@ export const installAgain = ({ planId }: Cluster): ProblemAction => ({
   href: `/plans/${planId}/review`,
 });
 
+export const freeSpace: ProblemAction = { name: 'free-space', href: '/manual/operate/disk-space' };
+
 /** Repair operations, keyed by a capability's detail key. */
 const repairs: Record<string, (Repair & ProblemAction['name']) | undefined> = {
   etcdLost: 'restore-etcd',
@@ -54,6 +57,7 @@ const repairs: Record<string, (Repair & ProblemAction['name']) | undefined> = {
 /** The action that repairs a capability that is down. */
 export function repairActionFor(cluster: Cluster, view: ClusterView, { id, detail }: CapabilityStatus): ProblemAction {
   if (detail.key === 'componentMissing' || detail.key === 'classMissing') return installAgain(cluster);
+  if (detail.key === 'volumesNeedSpace') return freeSpace;
   const operation = repairs[detail.key] ?? (id === 'database' ? 'switch-mysql' : undefined);
   const possible = operation && canRun(operation, cluster.plan, view);
   // Don't prefill the form: Slipway can't distinguish a network partition from a power failure, so only the user may

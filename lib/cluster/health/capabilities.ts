@@ -3,7 +3,7 @@ import { failureOf } from '@/lib/plan/availability/failure';
 import { installedModel } from '../installed-model';
 import { gatewayFaults } from '../now/entry';
 import type { CapabilityStatus, ClusterView } from '../view';
-import { type Cluster, installAgain, repairActionFor } from './actions';
+import { type Cluster, freeSpace, installAgain, repairActionFor } from './actions';
 import { explainedBy } from './explained-by';
 import { availability, type Findings, openCluster, type Problem } from './problem';
 
@@ -39,7 +39,8 @@ export function capabilityProblems(cluster: Cluster, view: ClusterView, hostsDow
     }
     if (state === 'degraded') {
       const degraded = { ...about, kind: 'capability-degraded', severity: 'warning' } as const;
-      const repair = Object.values(gatewayFaults).includes(detail.key) ? installAgain(cluster) : action;
+      const advice = ['replicasNeedSpace', 'volumeDisksFull'].includes(detail.key) ? freeSpace : action;
+      const repair = Object.values(gatewayFaults).includes(detail.key) ? installAgain(cluster) : advice;
       if (!everyday.has(detail.key)) {
         const hosts = explainedBy(model, view, now, hostsDown);
         return [{ ...degraded, topic: availability, holdSeconds: 90, action: repair, explainedBy: hosts }];
@@ -47,7 +48,7 @@ export function capabilityProblems(cluster: Cluster, view: ClusterView, hostsDow
       // This degradation is caused by a failed host, which has its own incident.
       if (predicted) return [];
       const topic = detail.key === 'volumeDisksFull' ? 'disks' : id;
-      return [{ ...degraded, id: `limited/${id}`, topic, holdSeconds: 600 }];
+      return [{ ...degraded, id: `limited/${id}`, topic, holdSeconds: 600, action: advice }];
     }
     if (detail.key !== 'silent' || away) return [];
     const values = { found: now.problem };

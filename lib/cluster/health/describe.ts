@@ -34,7 +34,9 @@ export function describeProblem(
     all.name = capabilityNames(t, [id]);
     all.dependents = capabilityNames(t, dependents);
     all.count = dependents.length;
-    if (kind !== 'capability-unknown') all.detail = textOf(t, `cluster.detail.${detail.key}`, detail.values);
+    // Problems stored by earlier releases don't name Longhorn's disk limit.
+    const details = { limit: 75, ...detail.values };
+    if (kind !== 'capability-unknown') all.detail = textOf(t, `cluster.detail.${detail.key}`, details);
   }
   if (missing) all.found = describeMissing(t, missing, Number(values.count));
   if (kind === 'backup-method' && values.reason) all.found = textOf(t, `volumeBackup.fallback.${values.reason}`);

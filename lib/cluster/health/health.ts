@@ -7,6 +7,7 @@ import { capabilityProblems, isCheckPending } from './capabilities';
 import { applicableUpkeep, claimProblems } from './claims';
 import { entryCertificateProblems } from './entry-certificates';
 import { hostProblems } from './hosts';
+import { leftoverReplicaProblems } from './leftover-replicas';
 import { certificateProblems, diskProblems, etcdSpaceProblems, volumeCapacityProblems } from './limits';
 import { withMaintenance } from './maintenance';
 import { type NextFailure, nextFailures } from './next-failure';
@@ -60,6 +61,7 @@ export function healthOf({ view, upkeep = [], now, ...cluster }: Input): Health 
     diskProblems(cluster, view),
     volumeCapacityProblems(cluster, view),
     claimProblems(view),
+    leftoverReplicaProblems(cluster, view),
     certificateProblems(cluster, view, now),
     entryCertificateProblems(cluster, view, now),
     rainbondReleaseProblems(cluster, view),

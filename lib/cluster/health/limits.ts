@@ -1,22 +1,18 @@
 import { diskWarningPercent } from '@/lib/plan/hosts/disk-needs';
 import type { DiskUse } from '../readings';
 import type { ClusterView } from '../view';
-import { type Cluster, operationAction } from './actions';
+import { type Cluster, freeSpace, operationAction } from './actions';
 import { certificateCriticalDays, certificateWarningDays } from './certificate-days';
 import { type Findings, openCluster, type Problem, type ProblemAction } from './problem';
 
 const dayMs = 86_400_000;
-/**
- * Disk usage thresholds in percent. Longhorn stops creating replicas at 75%, and the kubelet evicts pods at 85% of the
- * image filesystem.
- */
+/** Disk usage thresholds in percent. By default, the kubelet evicts pods at 85%. Longhorn stops rebuilding at 90%. */
 const limits = { host: { warning: diskWarningPercent, critical: 85 }, volume: { warning: 80, critical: 95 } };
 /** Percentage points that usage must fall below the threshold to resolve a disk problem. Prevents flapping alerts. */
 const hysteresis = 3;
 
 const placeOf = ({ kind, host }: DiskUse) => (kind === 'volume' ? 'volume/' : `disk/${host}/`);
 
-const freeSpace: ProblemAction = { name: 'free-space', href: '/manual/operate/disk-space' };
 const storageSettings = ({ planId }: Cluster): ProblemAction => ({
   name: 'storage-settings',
   href: `/plans/${planId}?section=storage`,

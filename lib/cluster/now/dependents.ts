@@ -2,9 +2,25 @@ import { type AvailabilityModel, capabilityOf } from '@/lib/plan/availability/mo
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import type { CapabilityStatus } from '../view';
 
-/** A missing StorageClass or an application's own faulted volume leaves the platform's volumes mounted. */
-function spreads({ state, detail: { key, values } }: CapabilityStatus): boolean {
-  if (key === 'volumesFaulted') return String(values.found).includes('rbd-system/');
+/** The claims of Rainbond's components, by the capability that they serve. Others may serve any capability. */
+const servedByClaim: [RegExp, CapabilityId | null][] = [
+  [/rbd-hub|minio/, 'registry'],
+  [/rbd-app-ui/, 'rainbond-console'],
+  [/rbd-db/, 'database'],
+  [/rbd-monitor/, null],
+];
+
+function serves(claim: string, id: CapabilityId): boolean {
+  const known = servedByClaim.find(([name]) => name.test(claim));
+  return !known || known[1] === id;
+}
+
+/** A missing StorageClass leaves volumes mounted, and a faulted volume stops only the component that uses it. */
+function spreads({ state, detail: { key, values } }: CapabilityStatus, to: CapabilityId): boolean {
+  if (values.platformClaims !== undefined)
+    return String(values.platformClaims)
+      .split(' ')
+      .some((claim) => claim !== '' && serves(claim, to));
   return state === 'down' && key !== 'classMissing';
 }
 
@@ -12,7 +28,7 @@ function spreads({ state, detail: { key, values } }: CapabilityStatus): boolean 
 export function withDependencies(model: AvailabilityModel, own: CapabilityStatus[]): CapabilityStatus[] {
   const rootOf = (id: CapabilityId): CapabilityStatus | undefined => {
     for (const need of capabilityOf(model, id)?.needs ?? []) {
-      const root = rootOf(need) ?? own.find((each) => each.id === need && spreads(each));
+      const root = rootOf(need) ?? own.find((each) => each.id === need && spreads(each, id));
       if (root) return root;
     }
     return undefined;

@@ -7,6 +7,9 @@ export const checksumAnnotation = 'slipway.io/manifest-sha256';
 /** Defines the bash function `mark_of get KIND NAME`, which prints the checksum annotation. */
 export const markOf = `mark_of() { kubectl "$@" --ignore-not-found -o 'jsonpath={.metadata.annotations.${checksumAnnotation.replaceAll('.', '\\.')}}'; }`;
 
+/** An administrator may have set this, so it must survive when the class is recreated. */
+const defaultAnnotation = 'storageclass.kubernetes.io/is-default-class';
+
 /**
  * Validates the StorageClass name again, because it is interpolated into scripts and YAML.
  *
@@ -37,8 +40,10 @@ if [ "$rc" = 3 ]; then
   exit 1
 fi`,
     make: `if [ "$rc" != 0 ]; then
+  is_default=$(kubectl get storageclass ${name} --ignore-not-found -o 'jsonpath={.metadata.annotations.${defaultAnnotation.replaceAll('.', '\\.')}}')
   kubectl delete storageclass ${name} --ignore-not-found
   kubectl apply --server-side --force-conflicts -f ${path}
+  [ "$is_default" != true ] || kubectl annotate --overwrite storageclass ${name} ${defaultAnnotation}=true >/dev/null
   kubectl annotate --overwrite storageclass ${name} ${checksumAnnotation}=@{sha256:${path}} >/dev/null
 fi`,
   };

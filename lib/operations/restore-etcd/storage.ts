@@ -27,7 +27,11 @@ export async function storageRisks(planId: string, { storage }: Plan, moment: nu
     api.list<Replica>(stateInEtcd.replicas, { deadlineMs: 10_000 }),
   ).catch(() => null);
   const names = volumesChangedSince(replicas ?? [], moment);
-  const found = replicas ? (names.length > 0 ? 'changed' : 'unchanged') : 'unknown';
-  const lines = [{ text: 'storage.why' }, { text: `storage.${found}`, values: { names } }];
+  const lines = [
+    { text: 'storage.why' },
+    ...(names.length > 0 ? [{ text: 'storage.changed', values: { names } }] : []),
+    // Deleted replicas and volumes leave no trace, so an empty list proves nothing.
+    { text: replicas ? 'storage.undetected' : 'storage.unknown' },
+  ];
   return [{ title: { text: 'storage.title' }, lines }];
 }

@@ -2,6 +2,7 @@ import type { Evaluation } from '@/lib/plan/finding';
 import { dataPaths } from '@/lib/plan/hosts/data-folder';
 import { runsRainbond } from '@/lib/plan/hosts/host-needs';
 import type { BundleReadResult } from '@/lib/plan/images/bundle-reading';
+import { storageEviction } from '@/lib/plan/kubernetes/eviction';
 import { overriddenKubelet } from '@/lib/plan/kubernetes/kubeadm-overrides';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 import { parseKubernetesQuantity } from '@/lib/quantity';
@@ -154,6 +155,9 @@ const usualEviction: EvictionThreshold = { unit: 'percent', amount: 15, overridd
  * `mergeDefaultEvictionSettings` is set. Invalid values are left for the kubelet to reject.
  */
 export function evictionThreshold(plan: Plan, signal: DiskSignal): EvictionThreshold | null {
+  const lowered = storageEviction(plan)?.[signal];
+  // The same five points for the install as in `usualEviction`.
+  if (lowered) return { ...usualEviction, amount: Number.parseInt(lowered, 10) + 5 };
   const { evictionHard: hard, mergeDefaultEvictionSettings: merges } = overriddenKubelet(
     plan.kubernetes.overrides.kubeadm,
   );

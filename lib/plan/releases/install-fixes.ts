@@ -18,6 +18,7 @@ export const installFixes = [
   'build-cache',
   'volume-capacity',
   'longhorn-memory',
+  'volume-recovery',
 ] as const;
 
 export type InstallFix = (typeof installFixes)[number];

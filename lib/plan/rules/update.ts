@@ -39,6 +39,7 @@ const scopes: Record<InstallFix, Scope> = {
   'longhorn-memory': {
     affects: ({ storage }) => 'productionSettings' in storage && storage.productionSettings === true,
   },
+  'volume-recovery': { affects: ({ storage }) => storage.kind === 'longhorn' },
   'console-https': { affects: (plan) => consoleTlsOf(plan) !== null },
   'new-volumes': { affects: (plan) => redirectedClassOf(plan) !== null },
   'open-files': { affects: (plan) => distributionOf(plan).made },

@@ -1,9 +1,9 @@
 import { quote } from '@/lib/text/quote';
-import type { Layout, Target } from '../context';
+import type { Target } from '../context';
 import { render } from '../render';
 import type { Step } from '../runbook';
 import { step } from '../step';
-import { finalHealthCheckStep, healthGate } from './health-gate';
+import { finalHealthCheckStep, type GateLayout, healthGate } from './health-gate';
 import { chainSteps, lastOf } from './in-turn';
 
 export const rollingPhase = 'rolling';
@@ -16,7 +16,7 @@ export type Round = { gate: string; hosts: Target[]; stepsOf(host: Target): Step
  * needs a change, so each host reports that first. Otherwise an unchanged plan would wait for services that its later
  * steps repair.
  */
-export function rollingUpdateSteps(layout: Layout, rounds: Round[], needs: string[]): Step[] {
+export function rollingUpdateSteps(layout: GateLayout, rounds: Round[], needs: string[]): Step[] {
   const turns = rounds
     .flatMap(({ gate, hosts, stepsOf }) => hosts.map((host) => ({ gate, host, steps: stepsOf(host) })))
     .map((turn, index) => ({ ...turn, output: `changes-${index}` }));

@@ -10,11 +10,14 @@ import { delegatedHostStep, type RollingTarget } from './in-turn';
 /** Storage may have to rebuild whole volumes. */
 const waitSeconds = 3600;
 
+/** With `repairsStorage`, the gate waits only for replicas that the storage can rebuild without the run's later steps. */
+export type GateLayout = Layout & { repairsStorage?: true };
+
 /**
  * Defines the Bash function `healthy`, which checks etcd, the API servers, the database and storage, and prints any
  * failures.
  */
-export function healthCheck(layout: Layout, except: Target[]): string {
+export function healthCheck(layout: GateLayout, except: Target[]): string {
   const { database, storage } = layout.plan;
   const node = except[0]?.name ?? '';
   const ofDatabase = traitsOf('database', database.kind).healthGate;
@@ -31,7 +34,7 @@ storage_gate() {
   [ -n "$found" ] || return 0
   # Replicas on a host that an interrupted run has drained return only after its turn.
   [ -z "$node" ] || [ -z "$(kubectl get node "$node" --ignore-not-found -o 'jsonpath={.metadata.annotations.slipway\\.io/cordoned-for}')" ] || return 0
-  storage_is_whole
+  ${layout.repairsStorage ? 'storage_is_settled' : 'storage_is_whole'}
 }`,
     `healthy() { gate${ofDatabase ? ' && database_is_whole' : ''}${operations ? ' && storage_gate' : ''}; }`,
   ]
@@ -39,7 +42,7 @@ storage_gate() {
     .join('\n');
 }
 
-function waiting(layout: Layout, except: Target[], skip: string) {
+function waiting(layout: GateLayout, except: Target[], skip: string) {
   const functions = healthCheck(layout, except);
   return {
     observe: `${skip}\n${functions}\nhealthy > /dev/null || exit 1`,
@@ -55,9 +58,9 @@ function waiting(layout: Layout, except: Target[], skip: string) {
  * it.
  * @param skip bash that exits with 0 if nothing will restart on the host
  */
-export const healthGate = (layout: Layout, turn: RollingTarget, skip = '', action = 'health-gate'): Step =>
+export const healthGate = (layout: GateLayout, turn: RollingTarget, skip = '', action = 'health-gate'): Step =>
   delegatedHostStep(turn, { action, ...waiting(layout, [turn.host], skip) });
 
 /** Health check after the last host is updated. */
-export const finalHealthCheckStep = (layout: Layout, phase: string, needs: string[], skip = ''): Step =>
+export const finalHealthCheckStep = (layout: GateLayout, phase: string, needs: string[], skip = ''): Step =>
   step({ action: 'verify-health', host: layout.first.name, phase, needs, ...waiting(layout, [], skip) });

@@ -16,6 +16,7 @@ import { compileExpansion } from '@/lib/operations/expand-volume/compile';
 import { compileFinishVolumeRestore } from '@/lib/operations/finish-volume-restore/compile';
 import { compileRecovery } from '@/lib/operations/recover-mysql/compile';
 import { compileRemoval } from '@/lib/operations/remove-host/compile';
+import { compileLeftoverRemoval } from '@/lib/operations/remove-leftover-replicas/compile';
 import { compileRenewal } from '@/lib/operations/renew-certificates/compile';
 import { compileReset } from '@/lib/operations/reset/compile';
 import { compileRestart, compileUndrainedRestart } from '@/lib/operations/restart-hosts/compile';
@@ -135,6 +136,13 @@ const onInstalled: Record<string, [string, (plan: Plan, host: PlanHost, facts: F
     'three-hosts-debian',
     (plan, { name }, facts) =>
       compileFix({ plan, facts, bundle: null }, [{ check: 'swap.off', host: name, values: { gib: 2, areas: 1 } }]),
+  ],
+  'remove-leftover-replicas': [
+    'rainbond-three-hosts',
+    (plan, host) =>
+      compileLeftoverRemoval(plan, host, [
+        { resource: 'orphans', name: 'orphan-1', volume: 'pvc-1', directory: 'pvc-1-0a1b2c3d', verdict: 'redundant' },
+      ]),
   ],
   'recover-mysql': [
     'restore-mysql',

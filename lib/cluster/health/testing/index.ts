@@ -58,7 +58,7 @@ export function sampleClusterView(situation: Situation = {}): ClusterView {
   );
   const objects = {
     ...{ nodes, claims: [], classes: [{ name: 'nfs-client', provisioner: 'nfs' }], withClaims: { ready: 1, of: 1 } },
-    ...{ mysql: { ready: situation.mysql ?? alive, of: 3 }, longhorn: { ready: 0, of: 0 } },
+    ...{ mysql: { ready: situation.mysql ?? alive, of: 3 }, longhorn: { ready: alive, of: 3 } },
     schedulers: { ready: alive, of: count },
   };
   const components = ['rbd-chaos', 'rbd-mq', 'rbd-app-ui'].map((name) => ({

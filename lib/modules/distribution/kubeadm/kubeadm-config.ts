@@ -3,6 +3,7 @@ import { cgroupV1SkippedChecks, kubeletForCgroupV1 } from '@/lib/plan/hosts/cgro
 import { reservedMib } from '@/lib/plan/hosts/pod-requests';
 import { controlPlaneSettings, isRepeatable, overriddenArguments } from '@/lib/plan/kubernetes/control-plane-settings';
 import { hasUnmanagedEtcd } from '@/lib/plan/kubernetes/etcd-layout';
+import { storageEviction } from '@/lib/plan/kubernetes/eviction';
 import { fastFailover, tunesControlPlane } from '@/lib/plan/kubernetes/failover';
 import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
 import { CompileError } from '@/lib/runbook/compile-error';
@@ -140,6 +141,7 @@ function overridesOfNodes(context: Context): string {
 /** The `kubeadm init` configuration. It is stored only on tmpfs, because it contains the token and certificate key. */
 export function initConfig(context: Context, path: string): { file: StepFile; documents: Document[] } {
   const { first } = context;
+  const evictionHard = storageEviction(context.plan);
   const reserved = reservedMib(context.plan);
   const documents: Document[] = [
     {
@@ -161,6 +163,7 @@ export function initConfig(context: Context, path: string): { file: StepFile; do
       cgroupDriver: 'systemd',
       ...kubeletForCgroupV1(context.plan),
       ...(tunesControlPlane(context.plan) && { nodeLeaseDurationSeconds: fastFailover.leaseSeconds }),
+      ...(evictionHard && { evictionHard }),
       ...(reserved > 0 && { systemReserved: { memory: `${reserved}Mi` } }),
     },
     { apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration' },

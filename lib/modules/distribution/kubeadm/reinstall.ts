@@ -84,7 +84,8 @@ export function reinstall(context: Context, before: Plan, install: Step[]): Step
   const change = { context, before };
   const members = etcdHosts.length > 0 ? etcdHosts : controlPlanes;
   const rolling = rollingUpdateSteps(
-    { ...context, plan: { ...plan, storage: before.storage, database: before.database } },
+    // These updates stop no replica, and the storage steps that register new disks and apply settings follow them.
+    { ...context, repairsStorage: true, plan: { ...plan, storage: before.storage, database: before.database } },
     [
       // Update control planes before kubelets, as in an upgrade, because kubelet settings may need an API server
       // feature gate.

@@ -1,4 +1,5 @@
 import { parse, stringify } from 'yaml';
+import { storageEviction } from '@/lib/plan/kubernetes/eviction';
 import type { Plan } from '@/lib/plan/schema';
 import type { Context, Target } from '@/lib/runbook/context';
 import { apiReady, etcdFunctions } from '@/lib/runbook/health';
@@ -49,6 +50,19 @@ function configFiles(context: Context, host: Target, folder: string): StepFile[]
   ];
 }
 
+/** Commands that print the kubelet configuration in effect. */
+const liveKubeletConfig: Partial<Record<SettingsPart, string>> = {
+  kubelet: 'cat /var/lib/kubelet/config.yaml',
+  'config-maps': "kubectl -n kube-system get configmap kubelet-config -o 'jsonpath={.data.kubelet}'",
+};
+
+/** Stamps cover only the user's settings, so they don't show that an earlier release set no eviction thresholds. */
+function evictionCheck({ plan, etcdHosts }: Context, host: Target, part: SettingsPart): string {
+  const read = liveKubeletConfig[part];
+  if (!read || !storageEviction(plan) || etcdHosts.includes(host)) return '';
+  return `\n[[ $(${read}) == *evictionHard:* ]] || exit 1`;
+}
+
 function settingsStep(
   { context, before }: Change,
   host: Target,
@@ -61,7 +75,7 @@ function settingsStep(
   const { act, verify, files = configFiles(context, host, folder) } = scriptsOf(folder);
   return step({
     ...{ action, host: host.name, phase: rollingPhase, needs: [], files, verify },
-    observe: check,
+    observe: check + evictionCheck(context, host, part),
     act: `${begin}\n${act}\n${end}`,
     deadlineSeconds: { act: 1200 + rolloutSeconds(context) },
     estimateSeconds: 1,

@@ -1,4 +1,5 @@
 import { storageNamespace } from '../names';
+import { freePercent } from './room';
 
 export const longhornNamespace = 'longhorn-system';
 export const provisioner = 'driver.longhorn.io';
@@ -8,6 +9,8 @@ const settings = (overProvisioningPercent: number) => ({
   'priority-class': 'longhorn-critical',
   'disable-revision-counter': '{"v1":"true"}',
   'storage-over-provisioning-percentage': String(overProvisioningPercent),
+  'storage-minimal-available-percentage': String(freePercent),
+  'offline-replica-rebuilding': 'true',
   'rwx-volume-fast-failover': 'true',
   'node-down-pod-deletion-policy': 'delete-both-statefulset-and-deployment-pod',
   'upgrade-checker': 'false',
@@ -55,7 +58,13 @@ spec:
 export const managerCpu = 100;
 
 /**
- * A StorageClass with the upstream parameters. It isn't marked as the default, because the cluster may already have
+ * How long Longhorn keeps a failed replica for reuse. If its host is still off then, the files stay there as an orphan.
+ * A StorageClass can't turn this off: 0 means 48 hours.
+ */
+export const staleReplicaMinutes = 30 * 24 * 60;
+
+/**
+ * A StorageClass with upstream's other parameters. It isn't marked as the default, because the cluster may already have
  * other storage.
  */
 export const classManifest = (name: string, replicas: number): string => `apiVersion: storage.k8s.io/v1
@@ -67,7 +76,7 @@ reclaimPolicy: Delete
 volumeBindingMode: Immediate
 parameters:
   numberOfReplicas: "${replicas}"
-  staleReplicaTimeout: "30"
+  staleReplicaTimeout: "${staleReplicaMinutes}"
   fromBackup: ""
   fsType: ext4
   dataLocality: disabled

@@ -8,8 +8,25 @@ rebuilt() { # [NODE that doesn't count]: no volume lacks a replica for which the
   seen=$(lacking_replicas "$1") || return 1
   awk '$4 == "room" { print "volume " $1 " has " $2 " of " $3 " replicas"; waits = 1 } END { exit waits }' <<< "$seen"
 }
-# Longhorn's own disruption budget protects only the last replica.
-storage_is_whole() { rebuilt ''; }
+storage_is_settled() { rebuilt ''; }
+# Every volume has its replicas, or one on each storage host if those are fewer. Longhorn's own disruption budget protects only the last replica.
+storage_is_whole() {
+  local seen
+  seen=$(lacking_replicas) || return 1
+  awk -v node="$node" '
+    NF == 0 || $4 == "no-host" { next }
+    # Only this host lacks its replica and cannot get it. Stopping the host loses nothing, and may be its repair.
+    $2 > 0 && $6 == node && ($4 == "no-room" || $4 == "unavailable") { next }
+    {
+      advice["no-room"] = "free disk space on " $6 ", or enlarge the disks"
+      advice["unavailable"] = "start, uncordon or replace " $6 ". After replacing a disk, install the plan again"
+      advice["detached"] = "it is not rebuilt while unused. Install the plan again, or start its application"
+      advice["faulted"] = "start any host that is off. Only if its disks are lost, restore the volume or delete its claim"
+      print "volume " $1 " has " $2 " of " $3 " replicas" ($5 == "/" ? "" : " (claim " $5 ")") ($4 == "room" ? "" : ": " advice[$4])
+      waits = 1
+    }
+    END { exit waits }' <<< "$seen"
+}
 
 node_spec() { longhorn get nodes.longhorn.io "$node" --ignore-not-found -o "jsonpath={.spec.$1}"; }
 set_eviction() { # REQUESTED ALLOW-SCHEDULING
@@ -21,7 +38,7 @@ storage_left_host() {
   [ "$seen" != true ] || { echo "Longhorn is still evicting replicas from $node"; return 1; }
   seen=$(lacking_replicas "$node") || return 1
   awk -v node="$node" '$4 == "room" { print "volume " $1 " still needs its replica on " node; stays = 1 }
-    $4 == "no-room" && $2 == 0 { print node " has the only healthy replica of volume " $1 ", and no other host has room for it. Add a host, free disk space or delete its claim, then retry"; stays = 1 }
+    NF && $4 != "room" && $2 == 0 { print node " has the only healthy replica of volume " $1 ", and no other host has room for it. Add a host, free disk space or delete its claim, then retry"; stays = 1 }
     END { exit stays }' <<< "$seen"
 }
 # The request is always withdrawn, so that a host whose removal is abandoned gets replicas again.

@@ -1,97 +1,80 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { apiForKubectl, hasKubectl, runWithKubectl } from '@/lib/runbook/rainbond/testing/kubectl';
 import { scriptFile } from '@/lib/text/script-file';
+import { detached, failed, faulted, type Given, type Host, healthy, serveCluster } from './testing';
 
-const gib = 2 ** 30;
-const states = {
-  healthy: { healthyAt: 'then', failedAt: '' },
-  failed: { healthyAt: 'then', failedAt: 'now' },
-  new: { healthyAt: '', failedAt: '' },
-};
-/** A host with a 100 GiB disk, of which 70 GiB is schedulable. */
-type Host = { replica?: keyof typeof states; scheduled?: number; available?: number; cordoned?: true };
-const healthy: Host = { replica: 'healthy' };
-
-describe.skipIf(!hasKubectl)('operations on a host with Longhorn', () => {
+describe.skipIf(!hasKubectl)('operations on a host with Longhorn', { timeout: 120_000 }, () => {
   let api: Awaited<ReturnType<typeof apiForKubectl>>;
   beforeAll(async () => {
     api = await apiForKubectl();
   });
   afterAll(() => api.close());
 
-  const list = (kind: string, objects: ({ name: string } & Record<string, unknown>)[]) =>
-    api.relist(
-      `/apis/longhorn.io/v1beta2/namespaces/longhorn-system/${kind.toLowerCase()}s`,
-      objects.map(({ name, ...rest }) => ({
-        apiVersion: 'longhorn.io/v1beta2',
-        kind,
-        metadata: { name, namespace: 'longhorn-system' },
-        ...rest,
-      })),
-    );
-
-  /** Simulates hosts n0, n1, … and one 10 GiB volume with 5 GiB of data. */
-  function cluster(numberOfReplicas: number, given: Host[], state = 'attached'): void {
-    const hosts = given.map((host, index) => ({ name: `n${index}`, scheduled: 0, available: 90, ...host }));
-    api.relist(
-      '/api/v1/nodes',
-      hosts.map(({ name, cordoned }) => ({
-        apiVersion: 'v1',
-        kind: 'Node',
-        metadata: { name },
-        spec: { unschedulable: cordoned },
-        status: { conditions: [{ type: 'Ready', status: 'True' }] },
-      })),
-    );
-    list('Setting', [
-      { name: 'storage-over-provisioning-percentage', value: '100' },
-      { name: 'storage-minimal-available-percentage', value: '25' },
-    ]);
-    list(
-      'Node',
-      hosts.map(({ name, scheduled, available }) => ({
-        name,
-        spec: { allowScheduling: true, disks: { one: { allowScheduling: true, storageReserved: 30 * gib } } },
-        status: {
-          diskStatus: {
-            one: {
-              diskUUID: name,
-              storageMaximum: 100 * gib,
-              storageScheduled: scheduled * gib,
-              storageAvailable: available * gib,
-            },
-          },
-        },
-      })),
-    );
-    list(
-      'Replica',
-      hosts.flatMap(({ name, replica }) =>
-        replica ? [{ name, spec: { volumeName: 'data', nodeID: name, diskID: name, ...states[replica] } }] : [],
-      ),
-    );
-    const status = { state, actualSize: 5 * gib, conditions: [{ type: 'Scheduled', status: 'False' }] };
-    list('Volume', [{ name: 'data', spec: { numberOfReplicas, size: String(10 * gib) }, status }]);
-  }
   const run = (command: string) =>
     runWithKubectl(api, `${scriptFile('lib/modules/storage/longhorn/operations.sh', { node: 'n0' })}\n${command}`);
 
-  test.each<[string, Host[]]>([
-    ['the recovered host’s replica has not been reused yet', [healthy, { replica: 'failed', scheduled: 70 }]],
-    ['a rebuild runs on a cluster with fewer hosts than replicas', [healthy, { replica: 'new', scheduled: 70 }]],
-    ['another host has just enough room', [healthy, { scheduled: 60, available: 31 }]],
-  ])('a drain waits while %s', async (_title, hosts) => {
-    cluster(3, hosts);
-    expect(await run('storage_is_whole')).toEqual({ code: 1, out: 'volume data has 1 of 3 replicas\n' });
+  const full = { ...failed, available: 23 };
+  const offline = { ...detached, settings: { 'offline-replica-rebuilding': 'true' } };
+
+  test.each<[string, Host[], Given]>([
+    ['the recovered host’s replica has not been reused yet', [healthy, { ...failed, scheduled: 70 }], {}],
+    ['a rebuild runs on a cluster with fewer hosts than replicas', [healthy, { replica: 'new', scheduled: 70 }], {}],
+    ['another host has just enough room', [healthy, { scheduled: 60, available: 31 }], {}],
+    ['a stopped application’s volume is rebuilt', [healthy, {}], offline],
+  ])('a drain and an install wait while %s', async (_title, hosts, given) => {
+    serveCluster(api, hosts, given);
+    expect(await run('storage_is_whole || storage_is_settled')).toEqual({
+      code: 1,
+      out: 'volume data has 1 of 3 replicas\n'.repeat(2),
+    });
   });
 
-  test.each<[string, Host[], string?]>([
-    ['has all replicas', [healthy, healthy, healthy, {}]],
-    ['fits on no other host', [healthy, { scheduled: 61 }, { available: 30 }, { cordoned: true }]],
-    ['is detached, and so is not rebuilt', [healthy, {}], 'detached'],
-  ])('a drain does not wait for a volume that %s', async (_title, hosts, state) => {
-    cluster(3, hosts, state);
+  test.each<[string, Host[], Given]>([
+    ['2 of 3 replicas: free disk space on n2,', [healthy, healthy, full], {}],
+    ['1 of 3 replicas: free disk space on n0,n2,', [full, healthy, { scheduled: 61 }], {}],
+    ['0 of 3 replicas: free disk space', [{ ...failed, state: 'pressure' }], faulted],
+    ['0 of 3 replicas: start any host', [{}, { ...failed, state: 'down' }], faulted],
+    ['1 of 3 replicas: it is not rebuilt while unused', [healthy, {}], detached],
+    ['2 of 3 replicas: start, uncordon or replace n2', [healthy, healthy, { ...healthy, state: 'down' }], offline],
+    ['1 of 3 replicas: start, uncordon or replace n1,n2', [healthy, { state: 'cordoned' }, { state: 'new-disk' }], {}],
+    [
+      '1 of 3 replicas (claim shop/db)',
+      [healthy, full],
+      { status: { kubernetesStatus: { namespace: 'shop', pvcName: 'db' } } },
+    ],
+  ])('a drain waits, but an install can repair a volume with %s', async (text, hosts, given) => {
+    serveCluster(api, hosts, given);
+    expect(await run('storage_is_settled || exit 2\nstorage_is_whole')).toEqual({
+      code: 1,
+      out: expect.stringContaining(text),
+    });
+  });
+
+  test.each<[string, Host[], Given]>([
+    ['has all replicas', [healthy, healthy, healthy, {}], {}],
+    ['has a replica on each remaining host', [healthy, healthy], {}],
+    [
+      'has a replica on each host with its tag',
+      [{ ...healthy, tags: ['ssd'] }, {}],
+      { spec: { nodeSelector: ['ssd'] } },
+    ],
+    ['lacks only the replica on the drained host’s full disk', [full, healthy, healthy], {}],
+    ['was never attached', [{ replica: 'new' }, {}], { status: { ...detached.status, actualSize: 0 } }],
+    ['is a backup’s clone', [failed, {}], { ...faulted, name: 'slipway-backup-1' }],
+  ])('a drain does not wait for a volume that %s', async (_title, hosts, given) => {
+    serveCluster(api, hosts, given);
     expect(await run('storage_is_whole')).toEqual({ code: 0, out: '' });
+  });
+
+  test.each([
+    [30, [{ spec: { staleReplicaTimeout: 43_200 } }]],
+    [600, []],
+  ])('an install patches a volume with a stale replica timeout of %i by %j', async (staleReplicaTimeout, patches) => {
+    serveCluster(api, [], { spec: { staleReplicaTimeout } });
+    api.asked.length = 0;
+    const functions = scriptFile('lib/modules/storage/longhorn/replica-timeout.sh', { stale_minutes: 43_200 });
+    expect((await runWithKubectl(api, `${functions}\nhas_replica_timeouts || set_replica_timeouts`)).code).toBe(0);
+    expect(api.asked.filter(({ method }) => method === 'PATCH').map(({ body }) => body)).toEqual(patches);
   });
 
   test.each<[string, Host[], number, RegExp]>([
@@ -99,12 +82,12 @@ describe.skipIf(!hasKubectl)('operations on a host with Longhorn', () => {
     ['leaves when the others have no room', [healthy, healthy, { scheduled: 70 }], 0, /^$/],
     ['stays with the only healthy replica', [healthy, { scheduled: 70 }], 1, /^n0 has the only healthy replica/],
   ])('during removal, a Longhorn host %s', async (_title, hosts, code, said) => {
-    cluster(2, hosts, 'detached');
+    serveCluster(api, hosts, { ...detached, spec: { numberOfReplicas: 2 } });
     expect(await run('storage_left_host')).toEqual({ code, out: expect.stringMatching(said) });
   });
 
   test('cancels a replica eviction that does not finish', async () => {
-    cluster(1, [healthy, {}]);
+    serveCluster(api, [healthy, {}], { spec: { numberOfReplicas: 1 } });
     expect(
       await run('wait_for() { shift 2; "$@"; }\nset_eviction() { echo "evict=$1 schedule=$2"; }\nleave_host 1'),
     ).toEqual({

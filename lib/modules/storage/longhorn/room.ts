@@ -28,9 +28,11 @@ export const nodeMemoryMib = 1024;
 export const overProvisioningOf = ({ overProvisioningPercent, productionSettings }: Longhorn): number =>
   overProvisioningPercent ?? (productionSettings ? defaultOverProvisioningPercent : legacyOverProvisioningPercent);
 
-/** Longhorn's defaults for reserved disk space and for the free space needed to schedule a volume. */
+/** Longhorn's default for reserved disk space. */
 const reservedPercent = 30;
-export const freePercent = 25;
+
+/** With less free disk space, Longhorn doesn't create or rebuild a replica, nor salvage one after a power cut. */
+export const freePercent = 10;
 
 /** File system size in GiB that `dataFolder` needs for Longhorn to schedule replicas of this size. */
 export const neededGib = (storage: Longhorn, copiesGib: number): number =>

@@ -134,7 +134,7 @@ describe('plan.storage.room', () => {
         ...disk(58, 50),
         findings: [found('size', '58.0', 59)],
       },
-      { title: 'too full for a new volume', plan: rainbond, ...disk(100, 25), findings: [found('free', '25.0', 25)] },
+      { title: 'too full for a new volume', plan: rainbond, ...disk(100, 10), findings: [found('free', '10.0', 10)] },
     ],
   });
 });

@@ -1,73 +1,90 @@
-import { expect, test } from 'vitest';
-import { fetchLonghornStatus, readLonghornVolumeHealth } from './status';
+import { afterAll, expect, test } from 'vitest';
+import { ApiClient } from '@/lib/kubernetes/api-client';
+import { FakeApi } from '@/lib/kubernetes/testing/fake-api';
+import { longhornApi } from './inventory';
+import { fetchLonghornStatus } from './status';
+import { detached, failed, faulted, type Given, type Host, healthy, serveLonghorn } from './testing';
 
-function ask(...states: string[]) {
-  const items = states.map((robustness, at) => ({
-    metadata: { name: `pvc-${at}` },
-    status: { robustness, kubernetesStatus: at === 0 ? {} : { namespace: 'web', pvcName: `data-${at}` } },
-  }));
-  return readLonghornVolumeHealth({ get: async <T>() => ({ items }) as T }, AbortSignal.timeout(1000));
-}
+const server = await FakeApi.open();
+const api = await ApiClient.open({ kubeconfig: server.kubeconfig() });
+afterAll(() => api.close().then(() => server.close()));
+const read = () => fetchLonghornStatus(api, new AbortController().signal);
 
-test('reports healthy and detached volumes as up', async () => {
-  expect(await ask('healthy', 'unknown')).toEqual({ state: 'up', found: '' });
+const full = { ...failed, available: 18 };
+const settings = { 'storage-minimal-available-percentage': '10' };
+
+test.each<[string, string, Host[], Given, string[]?]>([
+  ['with all replicas', 'up', [healthy, healthy, healthy], {}],
+  ['of a stopped application', 'up', [healthy, healthy, healthy], detached],
+  ['that was never attached', 'up', [{ replica: 'new' }], { status: { ...detached.status, actualSize: 0 } }],
+  ['that a backup cloned', 'up', [failed], { ...faulted, name: 'slipway-backup-1' }],
+  ['that is detached and lacks a replica', 'limited', [healthy, healthy, {}], detached],
+  ['that is detached and lost a disk', 'limited', [healthy, healthy, { ...healthy, state: 'new-disk' }], detached],
+  ['whose failed replica is on a full disk', 'limited', [healthy, healthy, full], {}, ['n2']],
+  ['on the same disk with a higher limit', 'limited', [healthy, healthy, full], { settings }],
+  ['whose data would not fit', 'limited', [healthy, healthy, { available: 29 }], {}, ['n2']],
+  ['whose third host evicts pods', 'limited', [healthy, healthy, { state: 'pressure' }], {}, ['n2']],
+  ['that fits on a fourth host', 'limited', [healthy, healthy, full, {}], {}],
+  ['that is faulted on full disks', 'down', [full, full, { available: 1 }], faulted, ['n0', 'n1']],
+  ['that is faulted on a full system disk', 'down', [{ ...failed, state: 'pressure' }], faulted, ['n0']],
+  ['whose only host is off', 'down', [{ ...full, state: 'down' }], faulted],
+])('a volume %s is %s, and names only hosts that need space', async (_title, state, hosts, given, fullHosts) => {
+  serveLonghorn(server, hosts, given);
+  const reading = await read();
+  expect([reading.state, reading.fullHosts]).toEqual([state, fullHosts]);
 });
 
-test('lists degraded volumes by claim, and gives faulted volumes precedence', async () => {
-  expect(await ask('degraded', 'degraded', 'healthy')).toEqual({ state: 'limited', found: 'pvc-0, web/data-1' });
-  expect(await ask('degraded', 'faulted')).toEqual({ state: 'down', found: 'web/data-1' });
-});
-
-test('lists at most five volumes', async () => {
-  expect((await ask(...Array<string>(8).fill('degraded'))).found).toMatch(/data-4, \+3$/);
+test.each([
+  [['degraded', 'degraded', 'healthy'], /^pvc-0, web\/data-1$/],
+  [['degraded', 'faulted'], /^web\/data-1$/],
+  [Array<string>(8).fill('degraded'), /data-4, \+3$/],
+])('names at most five of the worst volumes among %j by claim', async (states, found) => {
+  serveLonghorn(server, []);
+  server.relist(
+    `${longhornApi}/volumes`,
+    states.map((robustness, at) => ({
+      metadata: { name: `pvc-${at}` },
+      spec: { numberOfReplicas: 3 },
+      status: { robustness, kubernetesStatus: at === 0 ? {} : { namespace: 'web', pvcName: `data-${at}` } },
+    })),
+  );
+  expect((await read()).found).toMatch(found);
 });
 
 test('reports each node’s fullest disk, ignoring disks that Longhorn has not measured', async () => {
   const disk = (storageAvailable: number, storageMaximum: number) => ({ storageAvailable, storageMaximum });
-  const nodes = [
+  serveLonghorn(server, []);
+  server.relist(`${longhornApi}/nodes`, [
     { metadata: { name: 'a' }, status: { diskStatus: { large: disk(500, 1000), small: disk(28, 100) } } },
     { metadata: { name: 'b' }, status: { diskStatus: { fresh: disk(0, 0) } } },
-  ];
-  const get = async <T>(path: string) => ({ items: path.endsWith('/nodes') ? nodes : [] }) as T;
-  expect((await fetchLonghornStatus({ get }, AbortSignal.timeout(1000))).disks).toEqual({ a: { used: 72, of: 100 } });
-});
-
-test.each(['degraded', 'faulted'])('ignores a temporary backup volume in state %s', async (robustness) => {
-  const items = [{ metadata: { name: 'slipway-backup-1' }, status: { robustness } }];
-  expect(
-    (await readLonghornVolumeHealth({ get: async <T>() => ({ items }) as T }, AbortSignal.timeout(1000))).state,
-  ).toBe('up');
+  ]);
+  expect((await read()).disks).toEqual({ a: { used: 72, of: 100 } });
 });
 
 test.each([
-  [0, 'precheck new replica failed: insufficient storage', { state: 'up', found: '', unplaced: ['pvc-1'] }],
-  [0, 'disks are unavailable', { state: 'up', found: '', unplaced: ['pvc-1'] }],
-  [4096, 'insufficient storage', { state: 'down', found: 'pvc-1' }],
-  [0, 'nodes are unavailable', { state: 'down', found: 'pvc-1' }],
+  [0, 'precheck new replica failed: insufficient storage', { state: 'up', found: '', unplaced: ['data'] }],
+  [0, 'disks are unavailable', { state: 'up', found: '', unplaced: ['data'] }],
+  [4096, 'insufficient storage', { state: 'down', found: 'data' }],
+  [0, 'nodes are unavailable', { state: 'down', found: 'data' }],
 ])(
   'reports a faulted volume with %i bytes of data and the message "%s" as %j',
   async (actualSize, message, expected) => {
     const conditions = [{ type: 'Scheduled', status: 'False', message }];
-    const items = [{ metadata: { name: 'pvc-1' }, status: { robustness: 'faulted', actualSize, conditions } }];
-    expect(await readLonghornVolumeHealth({ get: async <T>() => ({ items }) as T }, AbortSignal.timeout(1000))).toEqual(
-      expected,
-    );
+    serveLonghorn(server, [], { status: { ...faulted.status, actualSize, conditions } });
+    expect(await read()).toMatchObject(expected);
   },
 );
 
 test.each([
-  ['100', 95, { left: 40, of: 70 }],
-  ['200', 95, { left: 110, of: 140 }],
-  ['200', 25, { left: 0, of: 140 }],
+  ['100', 95, 40, 70],
+  ['200', 11, 110, 140],
+  ['200', 10, 0, 140],
 ])(
-  'computes allocatable space for %s percent over-provisioning and %i free bytes as %j',
-  async (value, storageAvailable, expected) => {
-    const node = {
-      metadata: { name: 'a' },
-      spec: { allowScheduling: true, disks: { one: { allowScheduling: true, storageReserved: 30 } } },
-      status: { diskStatus: { one: { storageMaximum: 100, storageScheduled: 30, storageAvailable } } },
-    };
-    const get = async <T>(path: string) => ({ value, items: path.endsWith('/nodes') ? [node] : [] }) as T;
-    expect((await fetchLonghornStatus({ get }, AbortSignal.timeout(1000))).allocatable).toEqual([expected]);
+  'with %s percent over-provisioning and %i GiB free, %i of %i GiB are allocatable',
+  async (percent, available, left, of) => {
+    serveLonghorn(server, [{ scheduled: 30, available }], {
+      settings: { ...settings, 'storage-over-provisioning-percentage': percent },
+    });
+    expect(await read()).toMatchObject({ allocatable: [{ left: left * 2 ** 30, of: of * 2 ** 30 }], limitPercent: 90 });
   },
 );

@@ -27,6 +27,8 @@ const upstream = {
     'priority-class': /^longhorn-critical$/,
     'disable-revision-counter': /^\{"v1":"true"\}$/,
     'storage-over-provisioning-percentage': /^\d+$/,
+    'storage-minimal-available-percentage': /^\d\d?$/,
+    'offline-replica-rebuilding': /^(true|false)$/,
     'rwx-volume-fast-failover': /^(true|false)$/,
     'node-down-pod-deletion-policy':
       /^(do-nothing|delete-(statefulset|deployment|both-statefulset-and-deployment)-pod)$/,
@@ -84,8 +86,13 @@ test('uses only valid Longhorn settings and values', () => {
   for (const [name, value] of Object.entries(found)) expect(value, name).toMatch(upstream.settings[name] ?? /^$/);
 });
 
-test('uses the upstream StorageClass with the plan’s name and replica count', () => {
-  expect(parse(classManifest('longhorn', 3))).toEqual({ ...upstream.storageClass, metadata: { name: 'longhorn' } });
+test('uses the upstream StorageClass with the plan’s name and replica count, and keeps failed replicas for 30 days', () => {
+  const parameters = { ...upstream.storageClass.parameters, staleReplicaTimeout: '43200' };
+  expect(parse(classManifest('longhorn', 3))).toEqual({
+    ...upstream.storageClass,
+    parameters,
+    metadata: { name: 'longhorn' },
+  });
   expect(parse(classManifest('fast', 2))).toMatchObject({
     metadata: { name: 'fast' },
     parameters: { numberOfReplicas: '2' },

@@ -12,7 +12,15 @@ import { storageNamespace } from '../names';
 import { storageTestNamespace, storageTestStep } from '../proof';
 import { assertValidStorageClassName, checksumAnnotation, storageClassScripts } from '../storage-class-scripts';
 import { hostSteps } from './host';
-import { classManifest, longhornNamespace, managerCpu, provisioner, settingsManifest, trimManifest } from './manifests';
+import {
+  classManifest,
+  longhornNamespace,
+  managerCpu,
+  provisioner,
+  settingsManifest,
+  staleReplicaMinutes,
+  trimManifest,
+} from './manifests';
 import { releaseOf } from './release';
 import { dataFolder, legacyOverProvisioningPercent, nodeMemoryMib, overProvisioningOf } from './room';
 
@@ -48,11 +56,12 @@ function longhorn(target: ServiceTarget, storage: ModuleSettings<'storage', 'lon
   const sum = sha256(found.sha256 + settingsText + (productionSettings ? trimManifest + withRequests : ''));
   const state = `${functions}
 ${scriptFile('lib/modules/storage/longhorn/release.sh', { release })}
+${scriptFile('lib/modules/storage/longhorn/replica-timeout.sh', { stale_minutes: staleReplicaMinutes })}
 ${made.state}
 as_wanted() {
   class_is || return 1
   [ "$(mark_of -n ${longhornNamespace} get daemonset longhorn-manager)" = ${sum} ] || runs_newer || { echo 'Longhorn is not installed, or its manifest is outdated'; return 1; }
-  longhorn_runs${productionSettings ? ' && has_trim' : ''}
+  longhorn_runs && has_replica_timeouts${productionSettings ? ' && has_trim' : ''}
 }`;
   return clusterStep(target, {
     action: 'longhorn',
@@ -84,12 +93,13 @@ ${made.make}
 ${scriptFile('lib/modules/storage/longhorn/new-disks.sh', { folder: dataFolder })}
 ${waitFor}
 settled() { take_new_disks && longhorn_runs; }
-wait_for 600 Longhorn settled${trimming(productionSettings, trim)}`,
+wait_for 600 Longhorn settled
+wait_for 120 'the existing volumes to be updated' set_replica_timeouts${trimming(productionSettings, trim)}`,
     verify: `${state}
 ${waitFor}
 wait_for 120 Longhorn as_wanted
 echo 'Longhorn is running on every schedulable node'`,
-    deadlineSeconds: { act: 900, verify: 150 },
+    deadlineSeconds: { act: 1020, verify: 150 },
     estimateSeconds: 120,
   });
 }

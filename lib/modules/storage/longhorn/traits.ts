@@ -17,6 +17,8 @@ const traits: Traits<'storage', 'longhorn'> = {
   copies: ({ replicas }) => replicas,
   replication: ({ replicas }) => replicas,
   freesPods: true,
+  // Evicting pods frees no volume data. This matches `freePercent`, in which Longhorn counts ext4's 5 % for root as free.
+  evictionFreePercent: 5,
   tested(chosen) {
     const { release, kubernetes } = releaseOf(chosen);
     return { name: 'Longhorn', image: 'longhorn-manager', release, kubernetes };

@@ -39,7 +39,7 @@ export async function apiForKubectl(): Promise<FakeApi> {
       '/apis/longhorn.io/v1beta2',
       group(
         'longhorn.io/v1beta2',
-        ['Node', 'Replica', 'Volume', 'Setting'].map((kind) => resource(`${kind.toLowerCase()}s`, kind)),
+        ['Node', 'Replica', 'Volume', 'Setting', 'Orphan'].map((kind) => resource(`${kind.toLowerCase()}s`, kind)),
       ),
     )
     .answer(

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { samplePlan } from '@/lib/plan/samples';
+import { installedModel } from '../installed-model';
+import { withDependencies } from './dependents';
+import { capabilityStatus } from './say';
+
+test.each([
+  ['', []],
+  ['rbd-system/data-rbd-monitor-0', []],
+  ['rbd-system/rbd-hub', ['registry']],
+  ['rbd-system/rbd-app-ui-data', ['rainbond-console']],
+  ['rbd-system/rbd-cpt-grdata', ['registry', 'rainbond-console']],
+])('the faulted platform claims "%s" stop %j', (platformClaims, stopped) => {
+  const found = withDependencies(installedModel(samplePlan(() => {}, 'rainbond-three-hosts')), [
+    capabilityStatus('storage-io', [], 'down', 'volumesFaulted', { platformClaims }),
+    capabilityStatus('registry', [], 'up', 'component'),
+    capabilityStatus('rainbond-console', [], 'up', 'component'),
+  ]);
+  expect(found.filter(({ because }) => because).map(({ id }) => id)).toEqual(stopped);
+});
