@@ -1,12 +1,12 @@
 import { outOfService } from '@/lib/kubernetes/out-of-service';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
+import { hostService } from '@/lib/runbook/host-service';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
-import { file, scriptHead, step, verifyFilesScript } from '@/lib/runbook/step';
+import { step } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import { probeScript } from './probe';
 
 const phase = 'confirm-host-off';
-const unit = 'slipway-host-return.service';
 const script = (name: string) =>
   scriptFile(`lib/operations/confirm-host-off/${name}.sh`, {
     taint_key: outOfService.key,
@@ -18,37 +18,17 @@ const script = (name: string) =>
  * down. The service stays installed, because an etcd restore can bring the taint back.
  */
 function returnService({ name }: PlanHost, needs: string[]): Step {
-  const path = '/etc/slipway/host-return.sh';
   const loop = 'while :; do if untaint_returned; then sleep 30; else sleep 5; fi; done';
-  const files = [
-    file(path, '0644', `#!/bin/bash\n${scriptHead}${script('untaint')}\n${loop}\n`),
-    file(
-      `/etc/systemd/system/${unit}`,
-      '0644',
-      `[Unit]
-Description=Remove Slipway's out-of-service taint from nodes that have returned
-
-[Service]
-Environment=HOME=/root
-ExecStart=/bin/bash ${path}
-Restart=always
-RestartSec=5
-
-[Install]
-WantedBy=multi-user.target
-`,
-    ),
-  ];
   return step({
     action: 'host-return-service',
     host: name,
     phase,
     needs,
-    files,
-    observe: `${verifyFilesScript(files)}\nsystemctl is-enabled --quiet ${unit} && systemctl is-active --quiet ${unit} || exit 1`,
-    act: `systemctl daemon-reload\nsystemctl enable --quiet ${unit}\nsystemctl restart ${unit}`,
-    verify: `systemctl is-active ${unit}`,
-    estimateSeconds: 2,
+    ...hostService(
+      'host-return',
+      "Remove Slipway's out-of-service taint from nodes that have returned",
+      `${script('untaint')}\n${loop}`,
+    ),
   });
 }
 

@@ -25,7 +25,7 @@ rm -f /etc/kubernetes/slipway/encryption.yaml /etc/kubernetes/slipway/audit-poli
 clear_pod_network
 . lib/preflight/checks/state/leftover.iptables.fix.sh
 . lib/modules/entry/node-balancer/remove.sh
-. lib/operations/confirm-host-off/remove-service.sh
+. lib/runbook/remove-host-services.sh
 . lib/runbook/rainbond/remove-build-cache-timer.sh
 . lib/runbook/site-firewall/close.sh
 # another program's settings may be of its owner

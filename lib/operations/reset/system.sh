@@ -16,7 +16,7 @@ if joined; then
 . lib/preflight/checks/state/leftover.iptables.fix.sh
 fi
 . lib/modules/entry/node-balancer/remove.sh
-. lib/operations/confirm-host-off/remove-service.sh
+. lib/runbook/remove-host-services.sh
 . lib/runbook/rainbond/remove-build-cache-timer.sh
 . lib/operations/restore-platform/rehearsal/remove-isolation.sh
 . lib/runbook/site-firewall/close.sh

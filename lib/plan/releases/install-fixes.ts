@@ -11,6 +11,7 @@ export const installFixes = [
   'mysql-stop',
   'gateway-failover',
   'application-failover',
+  'volume-failover',
   'builds',
   'protection-watch',
   'rainbond-plugins',

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { hasManagedMysql } from '@/lib/modules/database/in-cluster';
-import { distributionOf, rainbondOf } from '@/lib/modules/of-plan';
+import { distributionOf, rainbondOf, traitsOf } from '@/lib/modules/of-plan';
 import { rainbondImageRepository } from '@/lib/modules/rainbond/common';
 import { fix } from '../fixes/fix';
 import { preloadOf } from '../images/preloaded-images';
@@ -47,6 +47,7 @@ const scopes: Record<InstallFix, Scope> = {
   'mysql-image': { affects: hasManagedMysql },
   'mysql-stop': { affects: hasManagedMysql },
   'gateway-failover': { affects: (plan) => Boolean(rainbondOf(plan).apisix) },
+  'volume-failover': { affects: ({ storage }) => Boolean(traitsOf('storage', storage.kind).freesPods) },
   'application-failover': {
     affects: supportsApplicationFailover,
     enable: ({ kubernetes }) => {

@@ -11,7 +11,7 @@ type PodPolicy = {
   patch: string;
 };
 
-/** A MutatingAdmissionPolicy that changes the tolerations of new pods, and its binding. */
+/** A MutatingAdmissionPolicy that changes new pods for a faster failover, and its binding. */
 export function podPolicy(plan: Plan, { name, namespaces, conditions, patch }: PodPolicy): Document[] {
   const apiVersion = policyApiVersion(plan);
   const metadata = { name };

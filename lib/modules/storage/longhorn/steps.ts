@@ -11,6 +11,7 @@ import type { ModuleSettings, Steps } from '../../module';
 import { storageNamespace } from '../names';
 import { storageTestNamespace, storageTestStep } from '../proof';
 import { assertValidStorageClassName, checksumAnnotation, storageClassScripts } from '../storage-class-scripts';
+import { failoverSteps } from './failover/steps';
 import { hostSteps } from './host';
 import {
   classManifest,
@@ -110,14 +111,16 @@ const steps: Steps<'storage', 'longhorn'> = (target, storage) => {
   const holders = schedulable(target.plan);
   const names = new Set(target.plan.hosts.flatMap(({ name }, index) => (holders.includes(hostId(index)) ? name : [])));
   const hosts = target.nodes.filter(({ name }) => names.has(name)).flatMap((host) => hostSteps(target, host));
+  const failover = failoverSteps(target);
   const installed = longhorn(target, storage, [
     ...after('cluster-ready', 'network-ready'),
-    ...hosts.map(({ id }) => id),
+    ...[...hosts, ...failover].map(({ id }) => id),
   ]);
   return {
     // The first mount waits for the engine, its replicas and an NFS server to start in sequence.
     steps: [
       ...hosts,
+      ...failover,
       installed,
       storageTestStep(target, storage.storageClass, [installed.id], { firstMountSeconds: 600 }),
     ],

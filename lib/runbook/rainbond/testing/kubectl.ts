@@ -34,7 +34,13 @@ export async function apiForKubectl(): Promise<FakeApi> {
   return api
     .answer('/api', { kind: 'APIVersions', versions: ['v1'] })
     .answer('/apis', { kind: 'APIGroupList', groups })
-    .answer('/apis/storage.k8s.io/v1', group('storage.k8s.io/v1', [resource('storageclasses', 'StorageClass', false)]))
+    .answer(
+      '/apis/storage.k8s.io/v1',
+      group('storage.k8s.io/v1', [
+        resource('storageclasses', 'StorageClass', false),
+        resource('volumeattachments', 'VolumeAttachment', false),
+      ]),
+    )
     .answer(
       '/apis/longhorn.io/v1beta2',
       group(
@@ -51,6 +57,7 @@ export async function apiForKubectl(): Promise<FakeApi> {
       group('v1', [
         resource('pods', 'Pod'),
         resource('nodes', 'Node', false),
+        resource('persistentvolumes', 'PersistentVolume', false),
         resource('secrets', 'Secret'),
         resource('services', 'Service'),
         resource('configmaps', 'ConfigMap'),

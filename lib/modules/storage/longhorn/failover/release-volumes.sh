@@ -1,0 +1,125 @@
+#!/bin/bash
+# `release_volumes NODE` ends two idle waits after Longhorn has detached volumes from an unreachable node: the evicted pod's
+# grace period, and the controller manager's wait for an unmount. It never evicts a pod or detaches a volume itself.
+# `watch_nodes` calls it when a node fails. Every change has a precondition, so all control planes can run it at once.
+
+volume_prefix=kubernetes.io/csi/driver.longhorn.io^
+api() { kubectl ${server:+--server "$server"} --request-timeout=10s "$@"; }
+
+# For an unreachable node: "node NAME VERSION VOLUME…", with the volumes that its kubelet last reported as mounted.
+# shellcheck disable=SC2016
+node_line='{{$node := .}}{{range .status.conditions}}{{if and (eq .type "Ready") (eq .status "Unknown") -}}
+  node {{$node.metadata.name}} {{$node.metadata.resourceVersion}}{{range $node.status.volumesInUse}} {{.}}{{end}}{{"\n"}}{{end}}{{end}}'
+
+# "pod NAMESPACE NAME UID STATE OWNER CLAIM…"
+pod_lines() {
+  # shellcheck disable=SC2016
+  api get pods --all-namespaces --field-selector "spec.nodeName=$1,status.phase!=Succeeded,status.phase!=Failed" -o 'go-template=
+    {{- range $pod := .items}}pod {{.metadata.namespace}} {{.metadata.name}} {{.metadata.uid}}
+      {{- if .metadata.deletionGracePeriodSeconds}} evicted{{else}} kept{{end}} owner={{range .metadata.ownerReferences}}{{if .controller}}{{.kind}}{{end}}{{end}}
+      {{- range .spec.volumes}}{{if .persistentVolumeClaim}} {{.persistentVolumeClaim.claimName}}{{else if .ephemeral}} {{$pod.metadata.name}}-{{.name}}
+        {{- else if or .nfs .iscsi .fc .csi}} /inline{{end}}{{end}}{{"\n"}}
+    {{- end}}'
+}
+
+# "volume NAME HANDLE NAMESPACE/CLAIM MODES" for Longhorn's volumes, "attachment NODE VOLUME", and the unreachable nodes.
+volume_lines() {
+  api get persistentvolumes,volumeattachments.storage.k8s.io,nodes -o 'go-template={{range .items}}
+    {{- if eq .kind "Node"}}'"$node_line"'
+    {{- else if eq .kind "VolumeAttachment"}}attachment {{.spec.nodeName}} {{.spec.source.persistentVolumeName}}{{"\n"}}
+    {{- else if and .spec.csi .spec.claimRef}}{{if eq .spec.csi.driver "driver.longhorn.io" -}}
+      volume {{.metadata.name}} {{.spec.csi.volumeHandle}} {{.spec.claimRef.namespace}}/{{.spec.claimRef.name}} {{range .spec.accessModes}}{{.}},{{end}}{{"\n"}}
+    {{- end}}{{end}}{{end}}'
+}
+
+# Reads the lines of volume_lines, then those of pod_lines, and prints one action per line.
+decide() {
+  awk -v node="$1" -v prefix="$volume_prefix" '
+    $1 == "node" && $2 == node { fields = split($0, reported) }
+    $1 == "attachment" && $2 == node { attached[$3] }
+    $1 == "volume" { volume[$4] = $2; named[prefix $3] = $2; if ($5 !~ /Many/) exclusive[$4] }
+    $1 == "pod" && fields && NF > 6 {
+      # A detach stops the writes of a disconnected pod only to a block volume. Other pods keep their grace period.
+      fenced = $6 ~ /^owner=(StatefulSet|ReplicaSet)$/
+      action = "delete"
+      for (i = 7; i <= NF; i++) {
+        if (!(($2 "/" $i) in exclusive)) fenced = 0
+        if (volume[$2 "/" $i] in attached) action = "remind"
+      }
+      if ($5 != "evicted") action = "wait"
+      if (fenced) print action, $2, $3, $4
+      if (!fenced || action != "delete") for (i = 7; i <= NF; i++) used[volume[$2 "/" $i]]
+    }
+    END {
+      for (i = 4; i <= fields; i++) {
+        name = named[reported[i]]
+        if (name != "" && !(name in used) && !(name in attached)) released = released " " name
+        else { kept = kept (kept ? "," : "") "\"" reported[i] "\""; if (name != "") left = 1 }
+      }
+      if (released) print "unmount", reported[3], "[" kept "]" released
+      if (left) print "later"
+    }'
+}
+
+# Sets `pause` to the seconds until the next call is useful, or leaves it unchanged if nothing is left to do.
+release_volumes() {
+  local node=$1 pods volumes action first second third
+  # Pods first, so that the attachments and the node are never older than the eviction.
+  pods=$(pod_lines "$node") && volumes=$(volume_lines) || return 1
+  while read -r action first second third; do
+    case $action in
+      wait) pause=1 ;;
+      later) pause=${pause:-5} ;;
+      remind)
+        # Longhorn detaches one volume of a pod at a time, and continues only when the pod changes or after 30 s.
+        pause=1
+        api -n "$first" patch pod "$second" --type merge \
+          -p "{\"metadata\":{\"uid\":\"$third\",\"annotations\":{\"slipway.io/awaits-detach\":\"$(date +%s)\"}}}" < /dev/null > /dev/null || true
+        ;;
+      delete)
+        # The replacement of a StatefulSet's pod has the same name, but another UID.
+        if api delete --raw "/api/v1/namespaces/$first/pods/$second" -f - > /dev/null \
+          <<< "{\"kind\":\"DeleteOptions\",\"apiVersion\":\"v1\",\"gracePeriodSeconds\":0,\"preconditions\":{\"uid\":\"$third\"}}"; then
+          echo "Deleted the evicted pod $first/$second: its volumes are detached from $node"
+        else
+          return 1
+        fi
+        ;;
+      unmount)
+        # The version rejects the patch if the kubelet has reported in the meantime.
+        api patch node "$node" --subresource status --type merge \
+          -p "{\"metadata\":{\"resourceVersion\":\"$first\"},\"status\":{\"volumesInUse\":$second}}" < /dev/null > /dev/null || return 1
+        echo "Marked as no longer in use on $node: $third"
+        ;;
+    esac
+  done <<< "$(printf '%s\n' "$volumes" "$pods" | decide "$node")"
+}
+
+watch_nodes() {
+  local -A since=()
+  local line node seconds=300 status
+  # The local API server, because a watch through the API address would hang when its host fails.
+  server=$(awk '$1 == "server:" { print $2 }' /etc/kubernetes/scheduler.conf)
+  while :; do
+    status=0
+    read -r -t "$seconds" line || status=$?
+    # The watch has ended. systemd restarts the service, which then reads renewed certificates too.
+    [ "$status" != 1 ] || return 0
+    if [[ $status == 0 && $line == "node "*"$volume_prefix"* ]]; then
+      read -r _ node _ <<< "$line"
+      since[$node]=$SECONDS
+      # A failure changes the node several times in a row.
+      seconds=0.2
+    fi
+    [ "$status" != 0 ] || continue
+    seconds=300
+    for node in "${!since[@]}"; do
+      pause=
+      release_volumes "$node" || pause=1
+      if [ -z "$pause" ]; then unset "since[$node]"; continue; fi
+      # A pod may tolerate the failure forever.
+      [ $((SECONDS - ${since[$node]})) -lt 90 ] || pause=10
+      [ "$pause" -ge "$seconds" ] || seconds=$pause
+    done
+  done < <(api get nodes --watch --request-timeout=0 -o "go-template=$node_line")
+}
