@@ -54,10 +54,10 @@ export async function expectCleanAndHealthy(month: Month): Promise<void> {
   const handled = new Set<string>();
   async function remaining() {
     const { problems } = await readHealth(cluster);
-    for (const { id, kind } of problems.filter((problem) => !handled.has(problem.id))) {
+    for (const { id, kind, topic } of problems.filter((problem) => !handled.has(problem.id))) {
       handled.add(id);
       if (kind === 'leftover-replicas') await runOperation(cluster, 'remove-leftover-replicas', { unverified: 'yes' });
-      if (kind === 'backup' || kind === 'backup-partial') await backUp(month);
+      if (topic === 'backups') await backUp(month);
     }
     const shown = problems.filter((problem) => !isAboutLab(problem) && !inherited.includes(problem.id));
     return announce([
