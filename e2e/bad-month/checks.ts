@@ -54,11 +54,11 @@ export async function expectCleanAndHealthy(month: Month): Promise<void> {
   const handled = new Set<string>();
   async function remaining() {
     const { problems } = await readHealth(cluster);
-    for (const { id, kind, topic } of problems.filter((problem) => !handled.has(problem.id))) {
-      handled.add(id);
-      if (kind === 'leftover-replicas') await runOperation(cluster, 'remove-leftover-replicas', { unverified: 'yes' });
-      if (topic === 'backups') await backUp(month);
-    }
+    const fresh = problems.filter(({ id }) => !handled.has(id));
+    for (const { id } of fresh) handled.add(id);
+    if (fresh.some(({ kind }) => kind === 'leftover-replicas'))
+      await runOperation(cluster, 'remove-leftover-replicas', { unverified: 'yes' });
+    if (fresh.some(({ topic }) => topic === 'backups')) await backUp(month);
     const shown = problems.filter((problem) => !isAboutLab(problem) && !inherited.includes(problem.id));
     return announce([
       ...shown.map((problem) => `shown: ${JSON.stringify(problem)}`),
