@@ -58,7 +58,7 @@ export async function expectCleanAndHealthy(month: Month): Promise<void> {
     for (const { id } of fresh) handled.add(id);
     if (fresh.some(({ kind }) => kind === 'leftover-replicas'))
       await runOperation(cluster, 'remove-leftover-replicas', { unverified: 'yes' });
-    if (fresh.some(({ topic }) => topic === 'backups')) await backUp(month);
+    if (fresh.some(({ topic }) => ['backups', 'volume-backups'].includes(topic))) await backUp(month);
     const shown = problems.filter((problem) => !isAboutLab(problem) && !inherited.includes(problem.id));
     return announce([
       ...shown.map((problem) => `shown: ${JSON.stringify(problem)}`),
