@@ -1,6 +1,7 @@
 import type { ApiClient } from '@/lib/kubernetes/api-client';
-import { type DiskRoom, diskRoomReader, type NodeDisks } from '@/lib/modules/storage/longhorn/disk-room';
-import { longhornNamespace, provisioner } from '@/lib/modules/storage/longhorn/manifests';
+import { type DiskRoom, diskRoomReader } from '@/lib/modules/storage/longhorn/disk-room';
+import { type LonghornNode, longhornApi } from '@/lib/modules/storage/longhorn/inventory';
+import { provisioner } from '@/lib/modules/storage/longhorn/manifests';
 import { type ReviewMessage, refusal } from '../prepared';
 import { gib, sizeOf } from '../volumes/claim-spec';
 import type { Destination } from './compile';
@@ -14,11 +15,10 @@ type LonghornRoom = { disks: DiskRoom[]; volumes: Volume[] };
 
 /** Null without Longhorn. Also null if it can't be read, which must not prevent a restore. */
 export async function readLonghornRoom(api: Pick<ApiClient, 'get' | 'list'>): Promise<LonghornRoom | null> {
-  const path = `/apis/longhorn.io/v1beta2/namespaces/${longhornNamespace}`;
   return Promise.all([
-    diskRoomReader((name) => api.get(`${path}/settings/${name}`)),
-    api.list<NodeDisks>(`${path}/nodes`),
-    api.list<Volume>(`${path}/volumes`),
+    diskRoomReader((name) => api.get(`${longhornApi}/settings/${name}`)),
+    api.list<LonghornNode>(`${longhornApi}/nodes`),
+    api.list<Volume>(`${longhornApi}/volumes`),
   ]).then(
     ([roomOn, nodes, volumes]) => ({ disks: nodes.flatMap(roomOn), volumes }),
     () => null,

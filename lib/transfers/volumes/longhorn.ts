@@ -1,5 +1,6 @@
 import type { V1PersistentVolume } from '@kubernetes/client-node';
-import { diskRoomReader, type NodeDisks } from '@/lib/modules/storage/longhorn/disk-room';
+import { diskRoomReader } from '@/lib/modules/storage/longhorn/disk-room';
+import type { LonghornNode } from '@/lib/modules/storage/longhorn/inventory';
 import { quote } from '@/lib/text/quote';
 import { type Attempt, mount, type Snapshot, type Source } from './source';
 import { cloneLabels, cloneNamespace } from './temporary';
@@ -67,7 +68,7 @@ const marginPercent = 2;
 async function diskReader({ hosts, readyNodes }: Attempt) {
   const roomOn = await diskRoomReader((name) => get(hosts, 'settings', name), marginPercent);
   return async () =>
-    (await get<{ items: NodeDisks[] }>(hosts, 'nodes')).items
+    (await get<{ items: LonghornNode[] }>(hosts, 'nodes')).items
       .filter(({ metadata }) => readyNodes.includes(metadata.name))
       .flatMap(roomOn);
 }

@@ -33,6 +33,7 @@ describe('snapshots', () => {
   test.each([
     ['all space is allocated', { scheduledGib: 61 }, 'no-room'],
     ['all disks are nearly full', { availableGib: { a: 29, b: 29 } }, 'no-room'],
+    ['the clone would fill a disk almost to its limit', { availableGib: { a: 31, b: 31 } }, 'no-room'],
     ['Longhorn chooses a nearly full disk', { availableGib: { a: 90, b: 29 }, cloneStatus: {} }, 'no-room'],
     [
       'the clone can’t be scheduled',

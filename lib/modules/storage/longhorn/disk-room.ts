@@ -1,16 +1,4 @@
-type Conditions = { type: string; status: string }[] | null;
-type DiskStatus = {
-  storageMaximum?: number;
-  storageAvailable?: number;
-  storageScheduled?: number;
-  scheduledReplica?: Record<string, number> | null;
-  conditions?: Conditions;
-};
-export type NodeDisks = {
-  metadata: { name: string };
-  spec: { allowScheduling?: boolean; disks?: Record<string, { allowScheduling?: boolean; storageReserved?: number }> };
-  status?: { conditions?: Conditions; diskStatus?: Record<string, DiskStatus> | null };
-};
+import { conditionOf, type LonghornNode } from './inventory';
 
 export type DiskRoom = {
   node: string;
@@ -23,22 +11,20 @@ export type DiskRoom = {
   unallocated: number;
 };
 
-const fails = (conditions: Conditions | undefined, ...types: string[]) =>
-  conditions?.some(({ type, status }) => types.includes(type) && status !== 'True');
-
 /** Reads the two limits of Longhorn's `IsSchedulableToDisk`, and returns a function that applies them to a node. */
 export async function diskRoomReader(setting: (name: string) => Promise<{ value: string }>, marginPercent = 0) {
   const share = async (name: string) => Number((await setting(`storage-${name}-percentage`)).value) / 100;
   const [minimal, allocatable] = await Promise.all([share('minimal-available'), share('over-provisioning')]);
-  return ({ metadata, spec, status }: NodeDisks): DiskRoom[] =>
+  return ({ metadata, spec, status }: LonghornNode): DiskRoom[] =>
     Object.entries(status?.diskStatus ?? {}).map(([id, disk]) => {
       const { storageMaximum = 0, storageAvailable = 0, storageScheduled = 0 } = disk;
-      const { allowScheduling, storageReserved = 0 } = spec.disks?.[id] ?? {};
-      const down = fails(status?.conditions, 'Ready', 'Schedulable') || fails(disk.conditions, 'Ready');
+      const { allowScheduling, storageReserved = 0 } = spec?.disks?.[id] ?? {};
+      const conditions = [conditionOf(status, 'Ready'), conditionOf(status, 'Schedulable'), conditionOf(disk, 'Ready')];
+      const down = conditions.some((condition) => condition && condition.status !== 'True');
       return {
         node: metadata.name,
         replicas: Object.keys(disk.scheduledReplica ?? {}),
-        eligible: !down && spec.allowScheduling !== false && allowScheduling !== false,
+        eligible: !down && spec?.allowScheduling !== false && allowScheduling !== false,
         spare: storageAvailable - storageMaximum * (minimal + marginPercent / 100),
         unallocated: (storageMaximum - storageReserved) * allocatable - storageScheduled,
       };

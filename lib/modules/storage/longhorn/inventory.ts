@@ -19,7 +19,7 @@ type Replica = {
     Record<'dataDirectoryName' | 'healthyAt' | 'failedAt', string>
   >;
 };
-type DiskStatus = Conditions & { diskUUID?: string } & Partial<
+type DiskStatus = Conditions & { diskUUID?: string; scheduledReplica?: Record<string, number> | null } & Partial<
     Record<'storageMaximum' | 'storageAvailable' | 'storageScheduled', number>
   >;
 export type LonghornNode = {

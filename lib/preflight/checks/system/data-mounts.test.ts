@@ -91,7 +91,7 @@ describe('disk.lvm', () => {
     expect(evaluate(lvs, source)).toMatchObject(expected);
   });
 
-  test('gives a group’s space to one volume only', () => {
+  test('disk.lvm: gives a group’s space to one volume only', () => {
     const other = `/dev/mapper/data /dev/ubuntu-vg/data ubuntu-vg -wi-XX---- ${2 ** 30} ${49 * 2 ** 30}`;
     const stdout = `mount /dev/mapper/data /var/lib/longhorn\nmount ${root} /\nlv ${row(49, 49)}\nlv ${other}\nend\n`;
     expect(evaluateHostCheck(unassignedSpace, stdout).values).toMatchObject({ gib: 49, mounts: '/var/lib/longhorn' });
