@@ -15,6 +15,7 @@ import { findingsOf } from '@/lib/plan/findings';
 import { runCertificateExpiry } from '@/lib/runs/runs';
 import { listCredentials } from '@/lib/store/credentials';
 import { factsOf } from '@/lib/store/facts';
+import { isPassive } from '@/lib/store/passive';
 import { listPlans } from '@/lib/store/plans';
 import { snapshotIds } from '@/lib/store/snapshots';
 import { readReports } from '@/lib/watch/reports';
@@ -93,7 +94,7 @@ export default async function Plans() {
             />
           )}
           <PausedSchedules
-            plans={await plansWithPausedSchedules()}
+            plans={(await isPassive()) ? [] : await plansWithPausedSchedules()}
             resume={allowed(user, 'run:start') ? resumeSchedules : null}
           />
         </>

@@ -31,7 +31,7 @@ const command: Command = {
           await makeBackup({ url: store.url, file: kept, key: findMasterKey(), withKey: false });
           tell(translate('cli.restore.kept', { file: kept }));
         };
-        const { header, contents, stoppedRuns, pausedSchedules } = await restoreBackup({
+        const { header, contents, stoppedRuns, pausedSchedules, passive } = await restoreBackup({
           url: store.url,
           file,
           fileKey,
@@ -49,7 +49,8 @@ const command: Command = {
         if (counts.credentials > 0)
           tell(translate('cli.restore.key', { masterKey: places.masterKey ?? 'SLIPWAY_MASTER_KEY' }));
         if (stoppedRuns > 0) tell(translate('cli.restore.stoppedRuns', { count: stoppedRuns }));
-        if (pausedSchedules > 0) tell(translate('cli.restore.pausedSchedules', { count: pausedSchedules }));
+        if (passive) tell(translate('cli.restore.passive'));
+        else if (pausedSchedules > 0) tell(translate('cli.restore.pausedSchedules', { count: pausedSchedules }));
         tell(translate('cli.restore.leftOut'));
       } finally {
         await store.close();

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { checkBackupFile } from '../../lib/store/backup/read-file';
 import { type RunningConsole, startConsole } from '../testing/console';
-import { createOwner, newEmptyPlan, owner, pageErrors, reload, signIn } from '../testing/journey';
+import { createOwner, newEmptyPlan, owner, pageErrors, reload, signIn, waitForHydration } from '../testing/journey';
 import { createAxeBuilder, screenshotVariants } from '../testing/looks';
 
 /** Tests Slipway's own backups: manual, scheduled, failed, and restored on the same or a new instance. */
@@ -180,6 +180,15 @@ test('a new instance restores a backup with the original master key', async ({ b
     await fresh.getByRole('button', { name: 'Sign in' }).click();
     await signIn(fresh, next.url, owner);
     await expect(fresh.getByRole('link', { name: /^prod/ })).toHaveCount(1);
+    const notice = fresh.getByRole('region', { name: /is passive|待命状态/ });
+    await screenshotVariants(fresh, 'passive', () => expect(notice).toBeVisible());
+    for (const address of ['/runs', '/settings', '/manual']) {
+      await fresh.goto(next.url + address);
+      await expect(notice).toBeVisible();
+    }
+    await waitForHydration(fresh);
+    await notice.getByRole('button', { name: 'Resume Slipway' }).click();
+    await expect(notice).toBeHidden();
   } finally {
     await next.stop();
   }

@@ -84,6 +84,11 @@ export function installedCluster(): InstalledCluster {
       await slipway(running, 'restore', backup, '--replace');
       await signIn(page, running.url);
       await recovered(facts);
+      const resumed = await page.request.post(`${running.url}/api/v1/instance/resume`, {
+        headers: { origin: running.url },
+        data: {},
+      });
+      await expect(resumed).toBeOK();
       took('restored the saved cluster');
     } else {
       await installThreeHostCluster(page, running.ownerLink, facts);

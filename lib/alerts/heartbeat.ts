@@ -1,6 +1,7 @@
 import { log } from '@/lib/log/log';
 import { db } from '@/lib/store/db';
 import { Prisma } from '@/lib/store/generated/client';
+import { isPassive } from '@/lib/store/passive';
 import { seal, unseal } from '@/lib/store/seal';
 import type { DeliveryFailure } from './alert';
 import { httpRequest } from './send-http';
@@ -33,7 +34,7 @@ export async function deleteHeartbeat(): Promise<void> {
 /** Requests the heartbeat URL, if there is one, and records the result. */
 export async function sendHeartbeat(now = Date.now()): Promise<void> {
   const row = await db().alertHeartbeat.findFirst();
-  if (!row) return;
+  if (!row || (await isPassive())) return;
   const { sealed, destination } = row;
   // Only codes are recorded, because response bodies and error messages can repeat the URL.
   const failure = await httpRequest({ method: 'GET', url: unseal(sealed) }, AbortSignal.timeout(10_000)).then(

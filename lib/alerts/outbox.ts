@@ -2,6 +2,7 @@ import { startPeriodicTask } from '@/lib/cluster/repeat';
 import { log } from '@/lib/log/log';
 import { db } from '@/lib/store/db';
 import { type AlertDelivery, Prisma } from '@/lib/store/generated/client';
+import { isPassive } from '@/lib/store/passive';
 import type { Alert, DeliveryFailure } from './alert';
 import type { ChannelSettings, DecryptedChannel } from './channel';
 import { openChannel } from './channels';
@@ -38,6 +39,7 @@ export class Outbox {
       SELECT min(id) AS id, channel_id AS "channelId" FROM alert_delivery
       WHERE state = 'pending' AND (failure->'retryTo' IS NULL OR due_at <= ${new Date(now).toISOString()}::timestamp)
       GROUP BY channel_id`;
+    if (heads.length > 0 && (await isPassive())) return;
     for (const { id, channelId } of heads) {
       if (busy.includes(channelId) || now < (this.#freeAt.get(channelId) ?? 0)) continue;
       const attempt = this.#attempt(id, now)

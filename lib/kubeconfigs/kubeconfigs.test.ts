@@ -4,6 +4,7 @@ import { changeRole, removePerson } from '@/lib/auth/people';
 import type { SessionUser } from '@/lib/auth/permissions';
 import { samplePlan } from '@/lib/plan/samples';
 import { insertPlan } from '@/lib/runs/testing';
+import { endPassiveMode, passiveRestriction } from '@/lib/store/passive';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { accountsPath, bindingsPath } from './accounts';
 import { issueKubeconfig } from './issue';
@@ -124,4 +125,23 @@ test('operators may read the admin kubeconfig unless it is restricted', async ()
   expect(await access()).toEqual([true, false]);
   await restrictAdmin(false);
   expect(await access()).toEqual([true, true]);
+});
+
+test('a passive copy deletes no ServiceAccount until it is resumed, and then audits each deletion', async () => {
+  const [unknown, revoked] = [await issue(owner), await issue(operator)];
+  await database.db.kubeconfigGrant.deleteMany({ where: { account: unknown.account } });
+  await database.db.auditEvent.deleteMany();
+  await database.db.restriction.create({ data: { name: passiveRestriction } });
+  await removePerson('ops');
+  const revoker = new Revoker();
+  await revoker.round();
+  expect(cluster.objects.size).toBe(4);
+  await endPassiveMode();
+  await revoker.round();
+  await revoker.round(inMinutes(7));
+  expect(cluster.objects.size).toBe(0);
+  expect(await database.db.auditEvent.findMany({ orderBy: { id: 'asc' } })).toMatchObject([
+    { action: 'kubeconfig.revoke', subject: 'plan:prod', data: { account: revoked.account, reason: 'revoked' } },
+    { data: { account: unknown.account, reason: 'unknown' } },
+  ]);
 });

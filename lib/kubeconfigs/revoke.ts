@@ -1,6 +1,8 @@
+import { audit } from '@/lib/auth/audit';
 import { startPeriodicTask } from '@/lib/cluster/repeat';
 import { log } from '@/lib/log/log';
 import { db } from '@/lib/store/db';
+import { isPassive } from '@/lib/store/passive';
 import { readReports } from '@/lib/watch/reports';
 import { deleteAccount, listAccounts } from './accounts';
 
@@ -33,7 +35,13 @@ async function reconcile(planId: string, now: number): Promise<void> {
     // List accounts before grants, because a grant is recorded before its account is created.
     const accounts = await listAccounts(api, planId);
     const valid = new Set(await namesOf({ state: 'valid', expiresAt: { gt: new Date(now) } }));
-    for (const name of new Set([...revoking, ...accounts])) if (!valid.has(name)) await deleteAccount(api, name);
+    for (const name of new Set([...revoking, ...accounts])) {
+      if (valid.has(name)) continue;
+      await deleteAccount(api, name);
+      const grant = await grants.findFirst({ where: { account: name } });
+      const reason = !grant ? 'unknown' : grant.state === 'valid' ? 'expired' : 'revoked';
+      if (accounts.includes(name)) await audit(null, 'kubeconfig.revoke', `plan:${planId}`, { account: name, reason });
+    }
   });
   await grants.updateMany({ where: { account: { in: revoking } }, data: { state: 'revoked' } });
   await grants.deleteMany({ where: { planId, expiresAt: { lte: new Date(now) } } });
@@ -43,6 +51,7 @@ export class Revoker {
   readonly #last = new Map<string, { at: number; failed: boolean }>();
 
   async round(now = Date.now()): Promise<void> {
+    if (await isPassive()) return this.#last.clear();
     const plans = await db().plan.findMany({
       where: { OR: [{ health: { isNot: null } }, { kubeconfigs: { some: {} } }] },
       select: { id: true, name: true, kubeconfigs: { select: { state: true } } },

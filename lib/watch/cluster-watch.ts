@@ -50,7 +50,12 @@ export class ClusterWatch {
     await this.#follow(activity);
     if (!this.#cluster) return;
     const { installed, reader } = this.#cluster;
-    const { problems: upkeep, backupAt, backupMissing } = await this.#readUpkeep(installed, activity.newest, now);
+    // Reload when a mute ends, so that a problem that was fixed just before, such as a paused schedule, doesn't alert.
+    const {
+      problems: upkeep,
+      backupAt,
+      backupMissing,
+    } = await this.#readUpkeep(installed, `${activity.newest} ${muted}`, now);
     this.#tracking ??= await storedTracking(planId);
 
     const view = reader.view();

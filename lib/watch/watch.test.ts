@@ -22,6 +22,7 @@ import type { Installed } from '@/lib/cluster/installed';
 import { emptyReading, failedReading, successfulReading } from '@/lib/cluster/reading';
 import { storeLiveDatabaseBackup } from '@/lib/operations/back-up-platform/testing/stored-backup';
 import { stopQueue } from '@/lib/runs/queue';
+import { endPassiveMode, passiveRestriction } from '@/lib/store/passive';
 import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { metricNames, metricsText } from './metrics';
@@ -393,6 +394,19 @@ it('sends an alert for a database that was copied live', async () => {
   restart();
   await pass(60);
   expect(JSON.stringify(receiver.alerts())).toContain('Redis in shop/data was copied while running');
+});
+
+it('a passive copy sends nothing, and after resuming skips the incidents that began and ended meanwhile', async () => {
+  await pass(60, off);
+  await database.db.restriction.create({ data: { name: passiveRestriction } });
+  await saveHeartbeat(`${receiver.url}/ping`);
+  await sendHeartbeat();
+  for (const next of [{}, off, {}, { off: ['node-3'] }]) await pass(90, next, 30);
+  expect(receiver.received).toHaveLength(1);
+  await deleteHeartbeat();
+  await endPassiveMode();
+  await pass(30);
+  expect(events()).toEqual(['opened', 'resolved', 'opened']);
 });
 
 const rules = 'public/prometheus-rules.yml';

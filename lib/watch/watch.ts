@@ -3,6 +3,7 @@ import { allClusters, mutedUntil, readMutes } from '@/lib/alerts/mutes';
 import { startPeriodicTask } from '@/lib/cluster/repeat';
 import { log } from '@/lib/log/log';
 import { db } from '@/lib/store/db';
+import { isPassive } from '@/lib/store/passive';
 import { type ClusterOpener, ClusterWatch } from './cluster-watch';
 import { activityOf } from './last-runs';
 import { readSlipwayHealth } from './own-health';
@@ -35,6 +36,8 @@ export class Watch {
 
   async round(now = Date.now()): Promise<void> {
     const [plans, mutes, channels] = await Promise.all([activityOf(), readMutes(now), db().alertChannel.count()]);
+    // Mute while nothing can be sent, so that problems alert later if they still exist.
+    const silent = channels === 0 || (await isPassive());
     for (const [planId, cluster] of this.#clusters) {
       if (plans.some(({ id }) => id === planId)) continue;
       this.#clusters.delete(planId);
@@ -45,8 +48,7 @@ export class Watch {
       const cluster = this.#clusters.get(plan.id) ?? new ClusterWatch(this.#open);
       this.#clusters.set(plan.id, cluster);
       try {
-        // Mute while there are no channels, so that the first channel receives alerts for existing problems.
-        await cluster.look(plan, channels === 0 || mutedUntil(mutes, plan.id) !== null, now);
+        await cluster.look(plan, silent || mutedUntil(mutes, plan.id) !== null, now);
         this.#errors.delete(plan.id);
       } catch (error) {
         const { message } = error as Error;
@@ -57,7 +59,7 @@ export class Watch {
     }
     if (Math.abs(now - this.#ownAt) >= ownMs) {
       this.#ownAt = now;
-      await watchSlipway(await this.#readOwn(), channels === 0 || allClusters in mutes, now);
+      await watchSlipway(await this.#readOwn(), silent || allClusters in mutes, now);
       // The heartbeat means that every cluster is being watched. A slow receiver must not delay the next round.
       if (this.#errors.size === 0)
         void sendHeartbeat(now).catch(({ message: error }: Error) =>

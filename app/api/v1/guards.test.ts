@@ -16,6 +16,7 @@ import { restrictAdmin } from '@/lib/kubeconfigs/restriction';
 import { samplePlan } from '@/lib/plan/samples';
 import { type Plan, planSchema } from '@/lib/plan/schema';
 import { stopQueue } from '@/lib/runs/queue';
+import { passiveRestriction } from '@/lib/store/passive';
 import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { admit } from '@/server/admit';
@@ -299,4 +300,21 @@ test.each([
   await restrictAdmin(true);
   onTestFinished(() => restrictAdmin(false));
   expect([await statusFor(operator), await statusFor(admin)]).toEqual([403, 404]);
+});
+
+test.each([
+  ['POST /instance/resume', 403],
+  ['POST /schedules/resume', 409],
+])('%s resumes a passive copy and its schedules only for an owner', async (route, refusal) => {
+  await database.db.restriction.create({ data: { name: passiveRestriction } });
+  await database.db.pausedSchedule.create({
+    data: { planId: await stored(), name: 'certificates', settings: { hour: 3, zone: 'UTC' } },
+  });
+  expect((await call(route, {}, editor)).status).toBe(refusal);
+  await call('POST /schedules/resume', { planId: 'mistyped' });
+  expect((await call('GET /instance', undefined, editor)).body).toEqual({ passive: true });
+  expect((await call(route, {})).body).toEqual({ resumed: 1 });
+  expect((await call(route, {})).body).toEqual({ resumed: 0 });
+  expect((await call('GET /instance')).body).toEqual({ passive: false });
+  expect(await events('backup.resume')).toHaveLength(1);
 });

@@ -33,6 +33,7 @@ import { listBackups } from '@/lib/store/backup/kept-backups';
 import { listCredentials } from '@/lib/store/credentials';
 import { listDeletedPlans } from '@/lib/store/deleted-plans';
 import { listHostKeys } from '@/lib/store/host-keys';
+import { isPassive } from '@/lib/store/passive';
 import { getPlan, listPlans, type StoredPlan } from '@/lib/store/plans';
 import { readOnlyAction } from './operation';
 import { plainText } from './plain-text';
@@ -191,6 +192,8 @@ export const readSnapshots = readOnlyAction(
   ofPlan.extend({ of: z.enum(backupDataKinds).default('etcd').meta({ description: 'Which data' }) }),
   ({ planId, of }) => snapshotsOf(planId, of),
 );
+
+export const readInstance = readOnlyAction('plan:read', nothing, async () => ({ passive: await isPassive() }));
 
 export const readBackups = readOnlyAction('backup:write', nothing, async () => ({
   state: await backupState(),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { resumeSlipway } from '@/app/plans/schedule-actions';
 import * as backups from '@/app/settings/backups/actions';
 import { lookAtBackup, restoreKept } from '@/app/settings/backups/restore-actions';
 import { nothing } from './answers';
@@ -42,4 +43,18 @@ export const slipwayBackupOperations: Operation[] = [
     z.object({ ticket: z.string() }),
   ),
   operation('DELETE /backups/{name}', 'deleteBackup', 'Deletes a backup.', backups.removeBackup, nothing),
+  operation(
+    'GET /instance',
+    'getInstance',
+    'Reads whether this Slipway is a passive copy, which sends no alerts or heartbeat, runs no schedules and revokes no kubeconfigs.',
+    readings.readInstance,
+    z.object({ passive: z.boolean() }),
+  ),
+  operation(
+    'POST /instance/resume',
+    'resumeSlipway',
+    'Makes a restored copy active, and resumes all its schedules. Stop the original Slipway first.',
+    resumeSlipway,
+    z.object({ resumed: z.number().int().meta({ description: 'Number of schedules' }) }),
+  ),
 ];

@@ -1,5 +1,6 @@
 import { ActionFailure } from '@/lib/auth/action-failure';
 import { logUnexpected } from '@/lib/log/log';
+import { isPassive } from '@/lib/store/passive';
 import { pool } from '@/lib/store/pool';
 import { asActionFailure } from '../refusal';
 import type { OperationName } from '../registry';
@@ -30,6 +31,7 @@ async function interruptedBackups(): Promise<Interrupted[]> {
  * start is retried on the next call.
  */
 export async function repeatInterruptedBackups(start = startScheduledOperation): Promise<void> {
+  if (await isPassive()) return;
   for (const { planId, kind, by, newest } of await interruptedBackups())
     await start(planId, kind, { host: '', newest: newest ?? '' }, { id: by }).catch((error: unknown) => {
       if (!(asActionFailure(error) instanceof ActionFailure)) logUnexpected('schedule', 'interrupted backup', error);

@@ -11,6 +11,7 @@ import { restoreBackup } from '@/lib/store/backup/restore-backup';
 import { listCredentials } from '@/lib/store/credentials';
 import { listDeletedPlans } from '@/lib/store/deleted-plans';
 import { findMasterKey, masterKey } from '@/lib/store/master-key';
+import { endPassiveMode, isPassive } from '@/lib/store/passive';
 import { deletePlan, getPlan } from '@/lib/store/plans';
 import { inspectSnapshots, openSnapshot, recordIds, removeSnapshot, snapshotsFolder } from '@/lib/store/snapshots';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
@@ -74,6 +75,7 @@ async function expectSchedulesToResume() {
   expect(await snapshotsOf(planId, 'etcd')).toMatchObject({ schedule: null, trouble: { kind: 'paused' } });
   expect((await copiesOf(planId)).trouble?.problem.code).toBe('schedule-paused');
   expect(await resumeSchedulesOf(planId, user)).toBe(4);
+  expect(await endPassiveMode()).toBe(true);
   expect(await plansWithPausedSchedules()).toEqual([]);
   expect(await snapshotsOf(planId, 'etcd')).toMatchObject({ schedule: { keep: 7 }, trouble: null });
   expect((await snapshotsOf(planId, 'mysql')).schedule).toMatchObject({ keep: 3 });
@@ -109,13 +111,14 @@ test('after a second migration, copies are retrieved with the first machine’s 
   for (const id of ids) await retrieveSnapshotCopy(planId, id);
   await expectSnapshotsToOpen();
   // On the same machine, active schedules stay active.
-  expect(await restore(file)).toMatchObject({ pausedSchedules: 0 });
+  expect(await restore(file)).toMatchObject({ pausedSchedules: 0, passive: false });
 });
 
 test('snapshots outlive their plan and the restore of an unrelated backup, until they are deleted', async () => {
   expect(await listDeletedPlans()).toEqual([]);
   await deletePlan(planId);
   await restore(path.resolve('lib/runs/samples/data-0.1.0.slipway'), Buffer.alloc(32, 1));
+  expect(await isPassive()).toBe(true);
   expect(await listDeletedPlans()).toMatchObject([{ planId, snapshots: [{ of: 'mysql' }, { of: 'etcd' }] }]);
   await expectSnapshotsToOpen();
   for (const id of ids) await removeSnapshot(planId, id);

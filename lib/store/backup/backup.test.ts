@@ -5,6 +5,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { Client } from 'pg';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { migrate } from '../migrate';
+import { isPassive } from '../passive';
 import { keyId, seal, unseal } from '../seal';
 import { type TestDatabase, testDatabase } from '../testing';
 import { makeBackup } from './make-backup';
@@ -32,7 +33,7 @@ const query = async (sql: string, values?: unknown[]) => (await database.pool.qu
 
 beforeEach(async () => {
   file = path.join(folder, `${Math.random()}.slipway`);
-  await query('TRUNCATE "user", plan, credential, audit_event, host_facts, "rateLimit" CASCADE');
+  await query('TRUNCATE "user", plan, credential, audit_event, host_facts, restriction, "rateLimit" CASCADE');
   const { db } = database;
   await db.user.create({
     data: {
@@ -97,7 +98,7 @@ describe('a backup', { timeout: 300_000 }, () => {
       readdirSync('prisma/migrations').filter((n) => /^\d/.test(n)),
     );
     await query(
-      `DELETE FROM "user"; UPDATE plan SET name = 'later'; INSERT INTO audit_event (action, subject) VALUES ('a', 'b')`,
+      `UPDATE "user" SET name = 'later'; DELETE FROM credential; UPDATE plan SET name = 'later'; INSERT INTO audit_event (action, subject) VALUES ('a', 'b')`,
     );
     const { contents } = await restore();
     expect(contents).toEqual({ people: 1, plans: 1, runs: 0, credentials: 1 });
@@ -109,6 +110,18 @@ describe('a backup', { timeout: 300_000 }, () => {
     const [{ id }] = await query(`INSERT INTO audit_event (action, subject) VALUES ('a', 'b') RETURNING id`);
     expect(Number(id)).toBe(Number(highest[0].id) + 1);
     expect(await migrate(database.url)).toEqual([]);
+  });
+
+  it.each([
+    ['the same active instance', false, 'SELECT 1'],
+    ['an empty instance', true, 'TRUNCATE "user", plan, credential CASCADE'],
+    ['another instance', true, `UPDATE "user" SET id = 'other'`],
+    ['a passive copy', true, `INSERT INTO restriction VALUES ('passive')`],
+    ['a copy from an earlier release', true, `INSERT INTO paused_schedule VALUES ('p', 'certificates', '{}')`],
+  ])('restored into %s is passive: %s', async (_title, passive, sql) => {
+    await backup();
+    await query(sql);
+    expect([(await restore()).passive, await isPassive()]).toEqual([passive, passive]);
   });
 
   it('has owner-only file permissions and excludes sessions', async () => {

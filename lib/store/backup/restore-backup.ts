@@ -11,6 +11,7 @@ import { keyId, seal } from '../seal';
 import { BackupError } from './backup-error';
 import { copyIn } from './copy';
 import type { BackupHeader } from './header';
+import { activeInstanceAccounts, markPassiveIfCopy } from './passive-copy';
 import { checkBackupFile, openBackupFile } from './read-file';
 import { reencrypt } from './reseal';
 import { restoreSchedules } from './schedules';
@@ -46,6 +47,7 @@ export type Restored = {
   contents: Contents | null;
   stoppedRuns: number;
   pausedSchedules: number;
+  passive: boolean;
 };
 
 /**
@@ -76,6 +78,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<Restored> 
     if (from && !from.equals(options.key()))
       keys.unshift({ id: keyId(from), sealed: seal(from.toString('base64'), options.key()) });
 
+    const accounts = there ? await activeInstanceAccounts(client) : [];
     await removeTables(client, known);
     for (const migration of before) await runMigration(client, migration);
     await copyTables(client, { file, known, from, to: from && options.key(), onRead: heard('restoring') });
@@ -88,10 +91,11 @@ export async function restoreBackup(options: RestoreOptions): Promise<Restored> 
     for (const { id, sealed } of keys)
       await client.query('INSERT INTO former_key (id, sealed) VALUES ($1, $2) ON CONFLICT DO NOTHING', [id, sealed]);
     const pausedSchedules = await restoreSchedules(client, hasSchedules);
+    const passive = await markPassiveIfCopy(client, accounts);
     const stoppedRuns = await stopRuns(client);
     await options.beforeCommit?.(client);
     await client.query('COMMIT');
-    return { header, contents: await contentsOf(client), stoppedRuns, pausedSchedules };
+    return { header, contents: await contentsOf(client), stoppedRuns, pausedSchedules, passive };
   } finally {
     await client.end();
   }

@@ -7,6 +7,7 @@ import { Notice } from '@/components/ui/notice';
 import type { BackupOverview } from '@/lib/operations/back-up-platform/overview';
 import { plansWithPausedSchedules } from '@/lib/operations/schedules/schedules';
 import type { Snapshots } from '@/lib/operations/snapshots/snapshots-of';
+import { isPassive } from '@/lib/store/passive';
 import { resumeSchedules } from '../../../schedule-actions';
 import { removeSnapshot } from '../../snapshots/actions';
 import { VolumeMethods } from './volume-methods';
@@ -31,7 +32,7 @@ export async function BackupNotices({ planId, snapshots, overview, mayStart, els
       )}
       <PausedSchedules
         planId={planId}
-        plans={await plansWithPausedSchedules(planId)}
+        plans={(await isPassive()) ? [] : await plansWithPausedSchedules(planId)}
         resume={mayStart ? resumeSchedules : null}
       />
       {overview && (
