@@ -82,6 +82,8 @@ export type ServiceReading = {
 };
 
 export type StorageReading = Pick<ServiceReading, 'state' | 'found'> & {
+  /** A fault that an absent host doesn't cause, such as damaged data. */
+  otherFault?: string;
   /** Usage of each node's fullest volume disk. */
   disks?: DiskReading;
   /** Each node's total (`of`) and remaining (`left`) capacity for volume replicas, in bytes. */

@@ -10,6 +10,14 @@ import type { VolumeCapacity } from './volume-room';
 /** `unknown`: the check failed to run or hasn't run yet. Never displayed as healthy. */
 export type CapabilityState = 'up' | 'degraded' | 'down' | 'unknown';
 
+/** Where a replicated service or volume works. */
+export type Members = {
+  /** The expected number of members, at most one per host. */
+  of?: number;
+  readyOn?: string[];
+  failedOn?: string[];
+};
+
 export type CapabilityStatus = {
   id: CapabilityId;
   state: CapabilityState;
@@ -25,6 +33,10 @@ export type CapabilityStatus = {
   problem: string;
   /** The root cause, if the capability is down because of a failed dependency. */
   because?: CapabilityId;
+  /** The replicated services or volumes behind `detail`, if the reading names their hosts. */
+  members?: Members[] | undefined;
+  /** Further faults, which may have another cause than `detail`. */
+  otherFaults?: CapabilityStatus['detail'][];
 };
 
 export type NodeView = NodeSnapshot & {

@@ -15,6 +15,7 @@ type PodSeen = Requests & {
   scheduler: boolean;
   mysql: boolean;
   longhorn: boolean;
+  ceph: boolean;
   /** The pod's `namespace/name`, if it is a StatefulSet pod that the out-of-service taint would delete. */
   stateful: string | null;
   /** The pod's PersistentVolumeClaims, as `namespace/name`. */
@@ -76,7 +77,15 @@ export class ClusterObjects {
     const wanted = new Set(pods.flatMap(({ claims }) => claims));
     const withClaims = pods.filter(({ claims, platform }) => platform && claims.length > 0);
     const schedulers = pods.filter(({ scheduler }) => scheduler);
-    const count = (of: PodSeen[]) => ({ ready: of.filter(({ ready }) => ready).length, of: of.length });
+    const nodesOf = (of: PodSeen[], ready: boolean) => [
+      ...new Set(of.flatMap((pod) => (pod.ready === ready && pod.node) || [])),
+    ];
+    const count = (of: PodSeen[]) => ({
+      ready: of.filter(({ ready }) => ready).length,
+      of: of.length,
+      readyOn: nodesOf(of, true),
+      unreadyOn: nodesOf(of, false),
+    });
     const isMovable = ({ claims }: PodSeen) =>
       claims.every((key) => this.#claims.get(key)?.storageClass !== 'local-path');
     return {
@@ -89,6 +98,7 @@ export class ClusterObjects {
       schedulers: count(schedulers),
       mysql: count(pods.filter(({ mysql }) => mysql)),
       longhorn: count(pods.filter(({ longhorn }) => longhorn)),
+      ceph: count(pods.filter(({ ceph }) => ceph)),
     };
   }
 }
@@ -108,6 +118,7 @@ function podSeen(pod: V1Pod): PodSeen {
     scheduler: metadata?.namespace === 'kube-system' && metadata.labels?.component === 'kube-scheduler',
     mysql: metadata?.namespace === 'slipway-database' && metadata.labels?.app === 'mysql',
     longhorn: metadata?.namespace === 'longhorn-system' && metadata.labels?.app === 'longhorn-manager',
+    ceph: metadata?.namespace === 'rook-ceph' && /^rook-ceph-(osd|mon)$/.test(metadata.labels?.app ?? ''),
     stateful: controllerKind(pod) === 'StatefulSet' && isDeletedByOutOfServiceTaint(pod) ? keyOf(pod) : null,
     claims: claims.map((name) => `${metadata?.namespace ?? ''}/${name}`),
   };

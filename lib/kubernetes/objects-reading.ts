@@ -44,11 +44,16 @@ export type ClusterObjectsSnapshot = {
    * Readiness of platform pods that use a claim. Application pods are excluded because they can fail for unrelated
    * reasons.
    */
-  withClaims: { ready: number; of: number };
+  withClaims: PodCount;
   /** Pods of the Slipway-managed MySQL. */
-  mysql: { ready: number; of: number };
+  mysql: PodCount;
   /** Readiness of the Longhorn manager pods, which run on each storage host. */
-  longhorn: { ready: number; of: number };
+  longhorn: PodCount;
+  /** Ceph's OSDs and monitors. */
+  ceph?: PodCount;
   /** kube-scheduler pods. `of` is 0 if they aren't visible, as with a managed control plane. */
   schedulers: { ready: number; of: number };
 };
+
+/** `readyOn` and `unreadyOn` are node names, so they omit unscheduled pods. */
+type PodCount = { ready: number; of: number; readyOn?: string[]; unreadyOn?: string[] };

@@ -1,8 +1,8 @@
-import { explainedBy } from '@/lib/cluster/health/explained-by';
+import { explainedBy, failsOnlyOn } from '@/lib/cluster/health/explained-by';
 import type { Health } from '@/lib/cluster/health/health';
 import type { Problem } from '@/lib/cluster/health/problem';
 import { installedModel } from '@/lib/cluster/installed-model';
-import { gatewayFaults } from '@/lib/cluster/now/entry';
+import { isGatewayFaultOn } from '@/lib/cluster/now/entry';
 import type { CapabilityStatus, ClusterView } from '@/lib/cluster/view';
 import type { OperationName } from '@/lib/operations/registry';
 import { assess } from '@/lib/plan/availability/assess';
@@ -53,7 +53,8 @@ const lacksOnlyRainbondPorts = ({ key, values }: CapabilityStatus['detail']) =>
 /** Finds the problems that are expected during the running operation or host maintenance. */
 export function plannedProblems(plan: Plan, view: ClusterView, health: Health, work: PlannedWork | null): Planned {
   const { kind = '', hosts = [], recovering = [] } = work ?? {};
-  const away = [...hosts, ...recovering, ...(health.maintenance ?? [])];
+  const disrupted = [...hosts, ...recovering];
+  const away = [...disrupted, ...(health.maintenance ?? [])];
   if (!work && away.length === 0) return {};
   const model = installedModel(plan);
   const everything = stopEverything.includes(kind);
@@ -72,13 +73,15 @@ export function plannedProblems(plan: Plan, view: ClusterView, health: Health, w
   function lacksOnlyAwayHosts(id: CapabilityId): boolean {
     const now = view.capabilities.find((each) => each.id === id);
     if (!now) return false;
-    if (Object.values(gatewayFaults).includes(now.detail.key))
-      return listOf(now.detail.values.hosts).every((host) => away.includes(host));
-    if (now.detail.key === 'nodes')
-      return view.nodes.every(
-        ({ name, ready, schedulable }) => (ready === 'ready' && schedulable) || away.includes(name),
+    if (isGatewayFaultOn(away, now.detail))
+      return (now.otherFaults ?? []).every(
+        (each) => isGatewayFaultOn(away, each) || (disrupted.length > 0 && lacksOnlyRainbondPorts(each)),
       );
-    return explainedBy(model, view, now, [...away, ...health.hostsDown]).some((host) => away.includes(host));
+    if (now.detail.key === 'nodes') return failsOnlyOn(away, now.members ?? []);
+    // While an operation drains a host, replacement pods are expected to be starting, as after a failure.
+    const maintenance = away.filter((host) => !disrupted.includes(host));
+    const causes = explainedBy(model, { ...view, maintenance }, now, [...disrupted, ...health.hostsDown]);
+    return causes.some((host) => away.includes(host));
   }
 
   function secondsOf({ kind: what, values, capability, topic }: Problem): number {

@@ -259,7 +259,7 @@ it.each<[string, Phase[], string[]]>([
 
 it.each<[string, Situation, Flags]>([
   ['the database member on a drained host', { mysql: 2 }, during('remove-host', 'node-2')],
-  ['the database member on a host in maintenance', { mysql: 2 }, { maintenance: ['node-2'] }],
+  ['a host that is off for maintenance', { off: ['node-2'] }, { maintenance: ['node-2'] }],
   ['the database during its restore', { mysql: 0 }, during('restore-mysql')],
   ['the cluster during an etcd restore', { blind: true }, during('restore-etcd')],
   ['an application’s own crash', {}, { stopped: { shop: 'node-1' } }],

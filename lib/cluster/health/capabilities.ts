@@ -1,10 +1,10 @@
 import { assess } from '@/lib/plan/availability/assess';
 import { failureOf } from '@/lib/plan/availability/failure';
 import { installedModel } from '../installed-model';
-import { gatewayFaults } from '../now/entry';
+import { gatewayFaults, isGatewayFaultOn } from '../now/entry';
 import type { CapabilityStatus, ClusterView } from '../view';
 import { type Cluster, freeSpace, installAgain, repairActionFor } from './actions';
-import { explainedBy } from './explained-by';
+import { explainedBy, failsOnlyOn } from './explained-by';
 import { availability, type Findings, openCluster, type Problem } from './problem';
 
 /** Details caused by routine activity, such as a deployment or a cordon, with no loss of redundancy. */
@@ -20,13 +20,14 @@ export function capabilityProblems(cluster: Cluster, view: ClusterView, hostsDow
   const model = installedModel(cluster.plan);
   const down = model.hosts.filter(({ name }) => hostsDown.includes(name)).map(({ id }) => id);
   const predicted = down.length > 0 ? assess(model, failureOf(model, down)) : null;
-  const { capabilities, api } = view;
+  const { capabilities, api, maintenance = [] } = view;
   const action = openCluster(cluster.planId);
   const outage = capabilities.some(({ id, state }) => id === 'kubernetes-api' && state === 'down');
   const away = api.state === 'away';
 
   const problems = capabilities.flatMap((now): Problem[] => {
-    const { id, state, detail } = now;
+    const { id, state, members, otherFaults = [] } = now;
+    const detail = [now.detail, ...otherFaults].find((each) => !isGatewayFaultOn(maintenance, each)) ?? now.detail;
     const dependents = capabilities.filter(({ because }) => because === id).map((each) => each.id);
     const about = { id: `${state}/${id}`, capability: { id, detail, dependents }, values: {}, action };
     if (state === 'down' && !now.because) {
@@ -46,7 +47,9 @@ export function capabilityProblems(cluster: Cluster, view: ClusterView, hostsDow
         return [{ ...degraded, topic: availability, holdSeconds: 90, action: repair, explainedBy: hosts }];
       }
       // This degradation is caused by a failed host, which has its own incident.
-      if (predicted) return [];
+      if (predicted && hostsDown.some((host) => !maintenance.includes(host))) return [];
+      // A host that is off for maintenance has no incident, so it covers only its own node and pods.
+      if (predicted && members && failsOnlyOn(maintenance, members)) return [];
       const topic = detail.key === 'volumeDisksFull' ? 'disks' : id;
       return [{ ...degraded, id: `limited/${id}`, topic, holdSeconds: 600, action: advice }];
     }

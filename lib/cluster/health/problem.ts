@@ -85,7 +85,7 @@ export type Problem = {
   values: Record<string, string | number>;
   /** Set for capability problems. `dependents` lists the capabilities that are down as a result. */
   capability?: Pick<CapabilityStatus, 'id' | 'detail'> & { dependents: CapabilityId[] };
-  /** For `capability-degraded`, the failed hosts that are its sole cause. Absent or empty if there is another cause. */
+  /** For `capability-degraded`, the hosts (down or in maintenance) that are its sole cause, if any. */
   explainedBy?: string[];
   /** For `backup-partial`: the first missing parts, as in the backup's manifest. */
   missing?: Record<'what' | 'name' | 'why' | 'detail', string>[];

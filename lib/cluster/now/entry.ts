@@ -1,5 +1,6 @@
 import { entryPorts, probedAddress, virtualAddress } from '../entry-ports';
 import { current } from '../reading';
+import type { CapabilityStatus } from '../view';
 import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './say';
 
 /** Evaluates the entry's ports from a client's perspective, and which host has the virtual IP. */
@@ -36,6 +37,13 @@ const atAddress: StatusEvaluator = ({ plan, readings: { entry, vip } }) => {
 /** Maps each gateway fault to its detail message key, most severe first. */
 export const gatewayFaults = { empty: 'gatewaysEmpty', stale: 'gatewaysStale', silent: 'gatewaysSilent' };
 
+/** Whether a detail describes a gateway fault on these hosts only. */
+export const isGatewayFaultOn = (hosts: string[], { key, values }: CapabilityStatus['detail']): boolean =>
+  Object.values(gatewayFaults).includes(key) &&
+  String(values.hosts)
+    .split(', ')
+    .every((host) => hosts.includes(host));
+
 /** Evaluates the entry address and then each gateway. Open ports alone don't prove that routing or failover works. */
 const withGateways: StatusEvaluator = (seen) => {
   const verdict = atAddress(seen);
@@ -48,15 +56,15 @@ const withGateways: StatusEvaluator = (seen) => {
   // The application entry works, so a firewall must be blocking direct requests to the gateways.
   if (verdict.state === 'up' && all.every(({ state }) => state === 'silent')) return verdict;
   const judged = all.filter(({ host, state }) => state !== 'silent' || isReady(host));
-  for (const [fault, key] of Object.entries(gatewayFaults)) {
-    const hosts = judged.filter(({ state }) => state === fault).map(({ host }) => host);
-    if (hosts.length > 0)
-      return capabilityStatus(verdict.id, [gateways], 'degraded', key, {
-        hosts: hosts.join(', '),
-        count: hosts.length,
-      });
-  }
-  return verdict;
+  const [worst, ...otherFaults] = Object.entries(gatewayFaults).flatMap(
+    ([fault, key]): CapabilityStatus['detail'][] => {
+      const hosts = judged.filter(({ state }) => state === fault).map(({ host }) => host);
+      return hosts.length > 0 ? [{ key, values: { hosts: hosts.join(', '), count: hosts.length } }] : [];
+    },
+  );
+  if (!worst) return verdict;
+  if (verdict.state === 'degraded') otherFaults.push(verdict.detail);
+  return { ...capabilityStatus(verdict.id, [gateways], 'degraded', worst.key, worst.values), otherFaults };
 };
 
 /**

@@ -20,8 +20,12 @@ export const kubernetesApi: StatusEvaluator = ({ readings: { api } }) => {
     });
   }
   const state = ready < servers.length ? 'degraded' : 'up';
-  if (seen.p99 === null) return capabilityStatus('kubernetes-api', [api], state, 'apiServers', values);
-  return capabilityStatus('kubernetes-api', [api], state, 'api', { ...values, ms: Math.round(seen.p99) });
+  const members = [{ failedOn: servers.filter((server) => !server.ready).map(({ host }) => host) }];
+  if (seen.p99 === null) return { ...capabilityStatus('kubernetes-api', [api], state, 'apiServers', values), members };
+  return {
+    ...capabilityStatus('kubernetes-api', [api], state, 'api', { ...values, ms: Math.round(seen.p99) }),
+    members,
+  };
 };
 
 /** Compares voting members with the quorum (see the etcd FAQ). A full database has quorum but rejects writes. */
@@ -38,7 +42,10 @@ export const etcdQuorum: StatusEvaluator = ({ plan, readings: { etcd, etcdSpace 
   const values = { votes, of: voters.length, quorum: needed, away: away.length, hosts: away.join(', ') };
   if (voters.length === 0 || votes < needed) return capabilityStatus('etcd-quorum', [etcd], 'down', 'etcdLost', values);
   if (current(etcdSpace)?.full) return capabilityStatus('etcd-quorum', [etcd, etcdSpace], 'down', 'etcdFull');
-  return capabilityStatus('etcd-quorum', [etcd], votes < members.length ? 'degraded' : 'up', 'etcd', values);
+  return {
+    ...capabilityStatus('etcd-quorum', [etcd], votes < members.length ? 'degraded' : 'up', 'etcd', values),
+    members: [{ failedOn: away }],
+  };
 };
 
 /** Evaluates schedulable nodes and their requested CPU. */
@@ -56,7 +63,9 @@ export const scheduling: StatusEvaluator = ({ plan, readings: { objects } }) => 
     return capabilityStatus('scheduling', [objects], 'down', 'schedulerNone', { of: schedulers.of });
   const values = { ready: taking.length, of: workers.length };
   if (taking.length === 0) return capabilityStatus('scheduling', [objects], 'down', 'nodes', values);
-  if (taking.length < workers.length) return capabilityStatus('scheduling', [objects], 'degraded', 'nodes', values);
+  const failedOn = workers.map(({ name }) => name).filter((host) => !taking.some(({ name }) => name === host));
+  if (taking.length < workers.length)
+    return { ...capabilityStatus('scheduling', [objects], 'degraded', 'nodes', values), members: [{ failedOn }] };
   const asked = taking.reduce((sum, { cpu }) => sum + cpu.asked, 0);
   const of = taking.reduce((sum, { cpu }) => sum + cpu.of, 0);
   return capabilityStatus('scheduling', [objects], 'up', 'scheduling', {

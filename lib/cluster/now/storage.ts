@@ -33,8 +33,12 @@ const volumes: StatusEvaluator = ({ plan, readings: { objects, nfs } }) => {
   const bound = seen.claims.filter((claim) => claim.bound).length;
   const values = { bound, of: bound + pending };
   if (pending > 0) return capabilityStatus(id, from, 'degraded', 'claimsPending', values);
-  const { ready, of } = seen.withClaims;
-  if (ready < of) return capabilityStatus(id, from, 'degraded', 'claimPods', { ready, of });
+  const { ready, of, unreadyOn = [] } = seen.withClaims;
+  if (ready < of)
+    return {
+      ...capabilityStatus(id, from, 'degraded', 'claimPods', { ready, of }),
+      members: [{ failedOn: unreadyOn }],
+    };
   if (bound === 0) return capabilityStatus(id, from, 'up', 'claimsNone');
   return capabilityStatus(id, from, 'up', 'claims', values);
 };

@@ -1,4 +1,4 @@
-import type { NodeSnapshot } from '@/lib/kubernetes/objects-reading';
+import type { ClusterObjectsSnapshot, NodeSnapshot } from '@/lib/kubernetes/objects-reading';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { databaseSchema, internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { emptyReading, failedReading, successfulReading } from '../../reading';
@@ -31,6 +31,7 @@ export type Situation = {
   /** No host is reachable from Slipway. */
   blind?: boolean;
   applications?: ClusterView['applications'];
+  objects?: Partial<ClusterObjectsSnapshot>;
   readings?: Partial<Readings>;
 };
 
@@ -60,6 +61,7 @@ export function sampleClusterView(situation: Situation = {}): ClusterView {
     ...{ nodes, claims: [], classes: [{ name: 'nfs-client', provisioner: 'nfs' }], withClaims: { ready: 1, of: 1 } },
     ...{ mysql: { ready: situation.mysql ?? alive, of: 3 }, longhorn: { ready: alive, of: 3 } },
     schedulers: { ready: alive, of: count },
+    ...situation.objects,
   };
   const components = ['rbd-chaos', 'rbd-mq', 'rbd-app-ui'].map((name) => ({
     ...{ name, ready: alive, wanted: count, pods: [], image: '' },

@@ -8,9 +8,12 @@ import { current } from '@/lib/cluster/reading';
 const status: StatusEvaluator = ({ readings: { objects } }) => {
   const seen = current(objects);
   if (!seen) return unknownStatus('database', [objects]);
-  const { ready, of } = seen.mysql;
+  const { ready, of, readyOn } = seen.mysql;
   if (of === 0) return capabilityStatus('database', [objects], 'down', 'componentMissing', { name: 'MySQL' });
   const state = ready === 0 ? 'down' : ready === 1 ? 'degraded' : 'up';
-  return capabilityStatus('database', [objects], state, 'component', { name: 'MySQL', ready, of: 2 });
+  return {
+    ...capabilityStatus('database', [objects], state, 'component', { name: 'MySQL', ready, of: 2 }),
+    members: readyOn && [{ of: 2, readyOn }],
+  };
 };
 export default status;

@@ -16,6 +16,8 @@ const clusterSchema = z.object({
 
 /** Rook sets `error` when the monitors don't respond. */
 const stopping = ['error', ...ioBlockingHealthChecks];
+/** Health checks about space, damage and hardware, which an absent host doesn't cause. */
+const independent = /FULL|DAMAGE|SCRUB_ERRORS|UNFOUND|REPAIRS|CRASH|^MON_DISK|^DEVICE_|^BLUE/;
 /** Rook polls Ceph every 30 s. The last status remains if Rook stops. */
 const staleMs = 3 * 60_000;
 /** The usage ratio at which Ceph warns and CephFS switches to synchronous writes. */
@@ -34,16 +36,28 @@ export const readCephHealth: NonNullable<StatusEvaluator['ask']> = async (api, s
   const checks = Object.entries(ceph.details).filter(([name]) => !mutedChecks.includes(name));
   const stops = checks.filter(([name]) => stopping.includes(name));
   const found = (stops.length > 0 ? stops : checks).map(([, { message }]) => message).join('; ');
-  return { state: stops.length > 0 ? 'down' : 'limited', found: found.slice(0, 300) || ceph.health, ...room };
+  const otherFault = checks.find(([name]) => independent.test(name))?.[1].message;
+  return {
+    ...(otherFault && { otherFault }),
+    state: stops.length > 0 ? 'down' : 'limited',
+    found: found.slice(0, 300) || ceph.health,
+    ...room,
+  };
 };
 
 /** Reports Ceph's own health messages. */
-const status: StatusEvaluator = ({ readings: { storage } }) => {
+const status: StatusEvaluator = ({ readings: { storage, objects } }) => {
   const id = 'storage-io';
   const seen = current(storage);
   if (!seen) return unknownStatus(id, [storage]);
   const state = seen.state === 'limited' ? 'degraded' : seen.state;
-  return capabilityStatus(id, [storage], state, 'cephSays', { found: seen.found });
+  const failedOn = current(objects)?.ceph?.unreadyOn;
+  return {
+    ...capabilityStatus(id, [storage], state, 'cephSays', { found: seen.found }),
+    // A drain evicts the host's daemons, so only those that fail elsewhere identify another cause.
+    members: failedOn && [{ readyOn: [], failedOn }],
+    otherFaults: seen.otherFault ? [{ key: 'cephSays', values: { found: seen.otherFault } }] : [],
+  };
 };
 status.ask = readCephHealth;
 export default status;
