@@ -1,5 +1,6 @@
 import type { ClusterObjectsSnapshot } from '@/lib/kubernetes/objects-reading';
 import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
+import type { Members } from './members';
 import { emptyReading, type Reading } from './reading';
 
 /** The /readyz result of one API server, checked over the cluster network. */
@@ -84,6 +85,8 @@ export type ServiceReading = {
 export type StorageReading = Pick<ServiceReading, 'state' | 'found'> & {
   /** A fault that an absent host doesn't cause, such as damaged data. */
   otherFault?: string;
+  /** The distinct replica placements of the degraded volumes. */
+  replicas?: Members[];
   /** Usage of each node's fullest volume disk. */
   disks?: DiskReading;
   /** Each node's total (`of`) and remaining (`left`) capacity for volume replicas, in bytes. */

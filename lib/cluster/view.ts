@@ -4,19 +4,12 @@ import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import type { ClaimSummary } from './applications/claims';
 import type { ApplicationSummary } from './applications/component';
+import type { Members } from './members';
 import type { CertificateExpiry, DiskUse, EntryCertificates, EtcdSpace, HostProtection } from './readings';
 import type { VolumeCapacity } from './volume-room';
 
 /** `unknown`: the check failed to run or hasn't run yet. Never displayed as healthy. */
 export type CapabilityState = 'up' | 'degraded' | 'down' | 'unknown';
-
-/** Where a replicated service or volume works. */
-export type Members = {
-  /** The expected number of members, at most one per host. */
-  of?: number;
-  readyOn?: string[];
-  failedOn?: string[];
-};
 
 export type CapabilityStatus = {
   id: CapabilityId;

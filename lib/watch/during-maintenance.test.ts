@@ -37,9 +37,16 @@ const degradedStorage = (kind: string, more: Partial<StorageReading> = {}): Situ
   plan: planSchema.parse({
     ...mysqlGroupSamplePlan,
     storage: { kind },
-    hosts: hosts.map((host) => ({ ...host, roles: [...host.roles, kind] })),
+    hosts: hosts.map((host) => ({ ...host, roles: kind === 'ceph' ? [...host.roles, kind] : host.roles })),
   }),
   readings: { storage: reading<StorageReading>({ state: 'limited', found: 'shop/data', ...more }) },
+});
+
+const longhorn = (failedManagers: string[], failedReplicas: string[]): Situation => ({
+  ...degradedStorage('longhorn', {
+    replicas: [{ of: 3, readyOn: names.filter((name) => !failedReplicas.includes(name)) }],
+  }),
+  objects: { longhorn: podsOf('longhorn-system', 'longhorn-manager', failedManagers).longhorn },
 });
 
 function builders(failed: string[]): Situation {
@@ -98,7 +105,9 @@ describe.each<[string, string, (failed: string[]) => Situation]>([
     'storage-io',
     (failed) => ({ ...degradedStorage('ceph'), objects: { ceph: podsOf('rook-ceph', 'rook-ceph-osd', failed).ceph } }),
   ],
-  // LONGHORN
+  ['a Longhorn manager', 'storage-io', (failed) => longhorn(failed, [])],
+  ['a Longhorn replica', 'storage-io', (failed) => longhorn([], failed)],
+  ['a Longhorn replica beside a stopped manager', 'storage-io', (failed) => longhorn(['node-2'], failed)],
 ])('%s', (_title, capability, failing) => {
   const alerted = (failed: string[], off: string[] = []) =>
     alertsIn({ ...failing(failed), off }).map((problem) => problem.capability?.id);

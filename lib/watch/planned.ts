@@ -1,7 +1,8 @@
-import { explainedBy, failsOnlyOn } from '@/lib/cluster/health/explained-by';
+import { explainedBy } from '@/lib/cluster/health/explained-by';
 import type { Health } from '@/lib/cluster/health/health';
 import type { Problem } from '@/lib/cluster/health/problem';
 import { installedModel } from '@/lib/cluster/installed-model';
+import { failsOnlyOn } from '@/lib/cluster/members';
 import { isGatewayFaultOn } from '@/lib/cluster/now/entry';
 import type { CapabilityStatus, ClusterView } from '@/lib/cluster/view';
 import type { OperationName } from '@/lib/operations/registry';

@@ -1,10 +1,11 @@
 import { assess } from '@/lib/plan/availability/assess';
 import { failureOf } from '@/lib/plan/availability/failure';
 import { installedModel } from '../installed-model';
+import { failsOnlyOn } from '../members';
 import { gatewayFaults, isGatewayFaultOn } from '../now/entry';
 import type { CapabilityStatus, ClusterView } from '../view';
 import { type Cluster, freeSpace, installAgain, repairActionFor } from './actions';
-import { explainedBy, failsOnlyOn } from './explained-by';
+import { explainedBy } from './explained-by';
 import { availability, type Findings, openCluster, type Problem } from './problem';
 
 /** Details caused by routine activity, such as a deployment or a cordon, with no loss of redundancy. */

@@ -1,6 +1,7 @@
 import type { AvailabilityModel } from '@/lib/plan/availability/model';
 import type { ComponentId } from '@/lib/plan/availability/requirement';
-import type { CapabilityStatus, ClusterView, Members } from '../view';
+import { failsOnlyOn, type Members } from '../members';
+import type { CapabilityStatus, ClusterView } from '../view';
 
 /** Maps detail keys to the components that they describe. Other details are never attributed to a failed host. */
 const componentsOf: Record<string, ComponentId[] | undefined> = {
@@ -49,10 +50,6 @@ export function explainedBy(
   const missing = typeof ready === 'number' && typeof of === 'number' ? of - ready : 0;
   return missing <= Math.max(causes.length, stranded) ? causes : [];
 }
-
-/** Whether every known failure is on one of these hosts. */
-export const failsOnlyOn = (hosts: string[], members: Members[]): boolean =>
-  members.every(({ failedOn = [] }) => failedOn.every((host) => hosts.includes(host)));
 
 /** The holders that lack a member, if they account for every missing one. */
 function hostsLacking(members: Members[], holders: string[], away: string[]): string[] {

@@ -88,3 +88,8 @@ test.each([
     expect(await read()).toMatchObject({ allocatable: [{ left: left * 2 ** 30, of: of * 2 ** 30 }], limitPercent: 90 });
   },
 );
+
+test('names the hosts of a degraded volume’s healthy and failed replicas', async () => {
+  serveLonghorn(server, [healthy, failed, { replica: 'new' }]);
+  expect((await read()).replicas).toEqual([{ of: 3, readyOn: ['n0'], failedOn: ['n1'] }]);
+});

@@ -64,7 +64,7 @@ const status: StatusEvaluator = ({ readings: { objects, storage } }) => {
   const id = 'storage-io';
   const seen = current(objects);
   if (!seen) return unknownStatus(id, [objects]);
-  const { ready, of } = seen.longhorn;
+  const { ready, of, readyOn } = seen.longhorn;
   if (of === 0) return capabilityStatus(id, [objects], 'down', 'componentMissing', { name: 'Longhorn' });
   const volumes = current(storage);
   const limit = volumes?.limitPercent ?? 100 - upstreamFreePercent;
@@ -75,13 +75,19 @@ const status: StatusEvaluator = ({ readings: { objects, storage } }) => {
     return capabilityStatus(id, [storage], 'down', space ? 'volumesNeedSpace' : 'volumesFaulted', values);
   }
   if (ready < of)
-    return capabilityStatus(id, [objects], ready === 0 ? 'down' : 'degraded', 'longhornHosts', { ready, of });
+    return {
+      ...capabilityStatus(id, [objects], ready === 0 ? 'down' : 'degraded', 'longhornHosts', { ready, of }),
+      members: readyOn && [{ of, readyOn }, ...(volumes?.replicas ?? [])],
+    };
   if (!volumes) return unknownStatus(id, [storage]);
   if (volumes.state === 'limited')
-    return capabilityStatus(id, [storage], 'degraded', space ? 'replicasNeedSpace' : 'volumesDegraded', {
-      found: volumes.found,
-      ...space,
-    });
+    return {
+      ...capabilityStatus(id, [storage], 'degraded', space ? 'replicasNeedSpace' : 'volumesDegraded', {
+        found: volumes.found,
+        ...space,
+      }),
+      members: volumes.replicas,
+    };
   const full = Object.entries(volumes.disks ?? {}).filter(([, { used, of }]) => used / of >= warnFrom);
   const found = full.map(([node, { used, of }]) => `${node} ${Math.floor((100 * used) / of)} %`).join(', ');
   if (found) return capabilityStatus(id, [storage], 'degraded', 'volumeDisksFull', { found, limit });

@@ -1,3 +1,4 @@
+import type { Members } from '@/lib/cluster/members';
 import type { StorageReading } from '@/lib/cluster/readings';
 import { temporaryPrefix } from '../names';
 import { claimOf, conditionOf, type Inventory, type Volume } from './inventory';
@@ -45,6 +46,17 @@ function hostsBlockingRebuild(inventory: Inventory, { metadata, status }: Volume
   return fits ? [] : [...candidates.map(({ host }) => host), ...hostsUnderPressure(inventory)];
 }
 
+function replicaPlacements({ healthyOf, replicasOf }: Inventory, volumes: Volume[]): Members[] {
+  const all = volumes.map(({ metadata: { name }, spec: { numberOfReplicas } }) => {
+    const readyOn = healthyOf(name).map(({ spec }) => spec.nodeID);
+    const failedOn = replicasOf(name)
+      .filter(({ spec }) => spec.failedAt && spec.nodeID && !readyOn.includes(spec.nodeID))
+      .map(({ spec }) => spec.nodeID);
+    return { of: numberOfReplicas, readyOn: readyOn.sort(), failedOn: failedOn.sort() };
+  });
+  return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
+}
+
 /** Names the faulted volumes, or else the degraded ones. Among them, those that only need disk space take precedence. */
 export function volumeHealth(inventory: Inventory, freePercent: number): StorageReading {
   const volumes = inventory.volumes.filter(({ metadata }) => !metadata.name.startsWith(temporaryPrefix));
@@ -59,7 +71,7 @@ export function volumeHealth(inventory: Inventory, freePercent: number): Storage
   return {
     state: down ? 'down' : names.length > 0 ? 'limited' : 'up',
     found: [...names.slice(0, 5), ...(names.length > 5 ? [`+${names.length - 5}`] : [])].join(', '),
-    ...(down && { faulted: faulted.map(claimOf) }),
+    ...(down ? { faulted: faulted.map(claimOf) } : { replicas: replicaPlacements(inventory, affected) }),
     ...(blocked.length > 0 && { fullHosts: [...new Set(blocked.flatMap(fullHostsOf))].sort() }),
     ...(unplaced.length > 0 && { unplaced }),
   };
