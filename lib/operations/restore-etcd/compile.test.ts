@@ -51,3 +51,13 @@ test('a restore on the only surviving host creates one member and checks that th
   expect(alone[0]?.act).toContain(`others='${others.map(internalAddressOf).join(' ')}'`);
   expect(alone[0]?.act).toContain(`members=${left.name}=https://${internalAddressOf(left)}:2380\n`);
 });
+
+test('with Longhorn, each member copies its replica records in turn before any API server starts', () => {
+  const { plan: template } = goldenInput('first-template');
+  const all = compileRestore(template, template.hosts, snapshot).steps;
+  const copies = all.filter(({ action }) => action === 'restore-etcd-replicas');
+  const starts = all.filter(({ action }) => action === 'restore-etcd-start');
+  expect(copies).toHaveLength(3);
+  for (const [index, { needs }] of [...copies, ...starts].entries())
+    expect(needs).toEqual(expect.arrayContaining(copies.slice(0, index).map(({ id }) => id)));
+});

@@ -1,4 +1,4 @@
-import { distributionOf, networks } from '@/lib/modules/of-plan';
+import { distributionOf, networks, traitsOf } from '@/lib/modules/of-plan';
 import { firstControlPlane } from '@/lib/plan/hosts/helm-host';
 import { etcdHostsOf, etcdMembers } from '@/lib/plan/kubernetes/etcd-layout';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
@@ -13,6 +13,7 @@ import { storageRestartSteps } from '../storage-steps';
 /** Each phase starts after the previous one has finished on every host. */
 const phases = ['restore-etcd-prepare', 'restore-etcd-stop', 'restore-etcd'] as const;
 const sealed = '/var/lib/slipway/etcd/snapshot.sealed';
+const previous = '/var/lib/slipway/etcd/previous';
 const secrets = '/run/slipway/restore-etcd';
 
 /**
@@ -79,13 +80,28 @@ echo 'Neither the API server nor etcd is running on this host'`,
 echo 'etcd is starting with the restored data'`,
     estimateSeconds: 2,
   }));
-  const voting = onEach('restore-etcd-vote', 'restore-etcd', apart ? hosts : [], swapped, (host) => ({
+  // One host at a time, so that the member with the newest data wins.
+  const carried: Step[] = [];
+  for (const host of traitsOf('storage', plan.storage.kind).stateInEtcd ? hosts : []) {
+    const address = internalAddressOf(host);
+    const functions = moving('previous-data', { address, trial: previous, pki: '/etc/kubernetes/pki/etcd' });
+    carried.push(
+      ...onEach('restore-etcd-replicas', 'restore-etcd', [host], [...swapped, ...carried], () => ({
+        act: `${functions}\ncarry_over_previous_data`,
+        verify: host === hosts.at(-1) ? `${functions}\nreport_records` : `${etcdFunctions}\netcd_votes ${address}`,
+        deadlineSeconds: { act: 1800 },
+        estimateSeconds: 15,
+      })),
+    );
+  }
+  const restored = [...swapped, ...carried];
+  const voting = onEach('restore-etcd-vote', 'restore-etcd', apart ? hosts : [], restored, (host) => ({
     act: moving('vote', { own: internalAddressOf(host) }),
     verify: `${etcdFunctions}\netcd_votes ${internalAddressOf(host)}`,
     deadlineSeconds: { act: 400 },
     estimateSeconds: 15,
   }));
-  const started = onEach('restore-etcd-start', 'restore-etcd', planes, apart ? voting : swapped, (host) => {
+  const started = onEach('restore-etcd-start', 'restore-etcd', planes, apart ? voting : restored, (host) => {
     const own = internalAddressOf(host);
     const member = internalAddressOf(apart ? (hosts[0] ?? host) : host);
     return {
@@ -111,7 +127,7 @@ etcd_votes ${member}`,
       { id: 'etcd-cluster-token', scope: 'run', kind: 'hex-32' },
     ],
     steps: [
-      ...[...prepared, ...stopped, ...swapped, ...voting, ...started],
+      ...[...prepared, ...stopped, ...restored, ...voting, ...started],
       step({
         action: 'restore-etcd-proof',
         phase: 'restore-etcd',

@@ -1,17 +1,14 @@
 #!/bin/bash
 # Makes data of a snapshot in a folder of its own, starts an etcd from them that only root of this host can ask, and looks for what a cluster can't do without.
 # The etcd of the cluster goes on beside it: this one gets the processor and the disk only when nothing else wants them, and never waits for the disk.
-: "${trial?the folder, which is deleted whatever happens}"
 : "${sealed?the snapshot, as the console keeps it}"
 : "${secrets?the folder with its password}"
 : "${bytes?of the open snapshot}"
-: "${pki?where this host has the certificates for etcd}"
 : "${revision?the least that the snapshot must have}"
-. lib/operations/restore-etcd/etcdutl.sh
+. lib/operations/restore-etcd/temporary-etcd.sh
 
-etcd=
 away() {
-  [ -z "$etcd" ] || { kill "$etcd" && wait "$etcd"; } 2> /dev/null || true
+  stop_temporary_etcd
   rm -rf "$trial" "$secrets"
 }
 trap away EXIT
@@ -28,12 +25,7 @@ needed=$((2 * bytes / 1048576 + 1024)) free=$(df -m --output=avail "$trial" | ta
 etcdutl_to "$trial/etcdutl"
 etcd_program_to etcd "$trial/etcd"
 
-port=12379
-while [ -n "$(ss -ltnH "( sport = :$port or sport = :$((port + 1)) )")" ]; do
-  port=$((port + 10))
-  [ $port -lt 12479 ] || { echo 'No port between 12379 and 12479 is free on this host' >&2; exit 1; }
-done
-own=https://127.0.0.1:$port peer=https://127.0.0.1:$((port + 1))
+choose_ports
 
 open=$(mktemp "$trial/open-XXXXXX")
 exec 3<> "$open"
@@ -46,12 +38,7 @@ rm -f "$sealed"
 exec 3>&-
 [ -d "$trial/data/member/snap" ] || { echo 'etcdutl did not create a data directory from the snapshot' >&2; exit 1; }
 
-# It ends by itself should this script be killed.
-timeout 900 "$trial/etcd" --name trial --data-dir "$trial/data" --unsafe-no-fsync --log-level error \
-  --listen-client-urls "$own" --advertise-client-urls "$own" --listen-peer-urls "$peer" \
-  --client-cert-auth --trusted-ca-file $pki/ca.crt --cert-file $pki/server.crt --key-file $pki/server.key \
-  --peer-client-cert-auth --peer-trusted-ca-file $pki/ca.crt --peer-cert-file $pki/peer.crt --peer-key-file $pki/peer.key > "$trial/log" 2>&1 &
-etcd=$!
+start_temporary_etcd
 ask() { # FIRST LAST: counts the keys from one to before the other
   curl -sSf -m 60 --noproxy '*' --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key -X POST \
     -d "{\"key\":\"$(printf %s "$1" | base64 -w 0)\",\"range_end\":\"$(printf %s "$2" | base64 -w 0)\",\"count_only\":true}" "$own/v3/kv/range"
