@@ -79,7 +79,7 @@ async function leftoverObjects({ inherited }: Month): Promise<string[]> {
 
 async function leftoversOnHosts(): Promise<string[]> {
   const replicas = await rowsOf(longhorn, 'replicas.longhorn.io', 'spec.nodeID', 'spec.dataDirectoryName');
-  const script = `ls -d ${dataDisk}/replicas/* /run/slipway/leases/* /run/slipway-drill/fault.sh /var/lib/etcd/slipway-new 2> /dev/null
+  const script = `ls -d ${dataDisk}/replicas/* /var/lib/slipway/leases/* /run/slipway-drill/fault.sh /var/lib/etcd/slipway-new 2> /dev/null
 iptables -w -t mangle -S | grep SLIPWAY_DRILL
 grep -H maintenance /etc/keepalived/keepalived.conf
 grep -Hos member_weight /var/lib/slipway/mysql/data/mysqld-auto.cnf

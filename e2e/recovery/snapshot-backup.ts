@@ -33,7 +33,7 @@ export function testSnapshotBackups(cluster: () => { page: Page; plan: string },
   }
   async function expectCleanedUp(): Promise<void> {
     // Check the lease immediately: it would expire during a wait and hide a run that failed to clean up.
-    expect(await lab.ssh('node1', 'ls /run/slipway/leases')).toBe('');
+    expect(await lab.ssh('node1', 'ls /var/lib/slipway/leases')).toBe('');
     await expect.poll(leftovers, slowPollOptions).toEqual([]);
   }
 

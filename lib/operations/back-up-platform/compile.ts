@@ -118,7 +118,8 @@ function remoteSteps(
     action: 'back-up-plan',
     phase: 'backup-objects',
     needs: local.map(({ id }) => id),
-    act: 'kubectl get nodes',
+    // An abandoned clone may occupy the space that this backup's clones need.
+    act: `kubectl get nodes\n${removeLeftovers()}`,
     transfer: { kind: 'begin', location, plan, snapshots, keep: keep.backups },
     verify: 'kubectl get --raw /readyz',
     estimateSeconds: 10,

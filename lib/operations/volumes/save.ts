@@ -10,7 +10,7 @@ import { mountFunctions, nameOf, volumePart, volumeStep } from './steps';
 
 const script = (name: string) => scriptFile(`lib/operations/volumes/${name}.sh`);
 
-/** Returns a script for the end of a backup that cleans up after backups and restores that lost their host. */
+/** Returns a script for the start and end of a backup that cleans up after backups and restores that lost their host. */
 export const removeLeftovers = (): string =>
   `${script('temporary')}\nremove_temporary slipway- || echo 'warning: some temporary snapshots or clones remain. The next backup removes them'`;
 

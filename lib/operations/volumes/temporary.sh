@@ -1,6 +1,6 @@
 #!/bin/bash
 # Removes the snapshots, clones, pods and dumps of a backup. Their names share a prefix. Slipway renews a lease on it, and if that expires,
-# the control plane removes them itself.
+# the control plane removes them itself, also after a reboot.
 . lib/operations/volumes/detach.sh
 
 subvolume_snapshot() { # create|rm FILESYSTEM SUBVOLUME SNAPSHOT OPTION…
@@ -31,7 +31,7 @@ remove_temporary() { # PREFIX
   remove_objects "$1" slipway.io/volume-pod pods || failed=1
   longhorn=$(kubectl get customresourcedefinition snapshots.longhorn.io --ignore-not-found -o name) || return 1
   remove_objects "$1" slipway.io/backup-clone "configmaps,persistentvolumeclaims,persistentvolumes${longhorn:+,volumes.longhorn.io,snapshots.longhorn.io}" || failed=1
-  for lease in "/run/slipway/leases/$1"*; do
+  for lease in "/var/lib/slipway/leases/$1"*; do
     [ -e "$lease" ] || continue
     while read -r namespace pod container file; do
       timeout 60 kubectl -n "$namespace" exec "$pod" -c "$container" -- rm -f "$file" "$file.partial" < /dev/null || true
@@ -43,14 +43,49 @@ remove_temporary() { # PREFIX
 
 watch_lease() { # PREFIX SECONDS
   local renewed seen='' since
-  while renewed=$(stat -c %y "/run/slipway/leases/$1"); do
+  while renewed=$(stat -c %y "/var/lib/slipway/leases/$1"); do
     [ "$renewed" = "$seen" ] || { seen=$renewed; since=$(uptime_seconds); }
     [ $(($(uptime_seconds) - since)) -lt "$2" ] || remove_temporary "$1" || since=$(uptime_seconds)
     sleep 2
   done
 }
 
-take_lease() { mkdir -p /run/slipway/leases && touch "/run/slipway/leases/$1" && detach watch_lease "$@"; } # PREFIX SECONDS
-renew_lease() { touch -c "/run/slipway/leases/$1"; } # PREFIX
-lease_dump() { echo "${*:2}" >> "/run/slipway/leases/$1"; } # PREFIX NAMESPACE POD CONTAINER FILE
-remove_leased() { ! compgen -G "/run/slipway/leases/$1*" > /dev/null || remove_temporary "$1"; } # PREFIX
+watch_leases() { # SECONDS
+  local lease
+  for lease in /var/lib/slipway/leases/*; do watch_lease "${lease##*/}" "$1" & done
+  wait
+}
+
+# Several steps can write the same file at once.
+write_durably() { cat > "$1.$$" && sync "$1.$$" && mv "$1.$$" "$1"; } # FILE
+
+watch_leases_at_boot() { # SECONDS
+  local script=/etc/slipway/backup-leases.sh unit=slipway-backup-leases.service
+  [ -d /run/systemd/system ] || return 0
+  mkdir -p /etc/slipway || return 1
+  {
+    printf 'export HOME=/root PATH=%q KUBECONFIG=%q\n' "$PATH" "${KUBECONFIG:-}"
+    declare -f uptime_seconds subvolume_snapshot remove_objects remove_temporary watch_lease watch_leases
+    echo "watch_leases $1"
+  } | write_durably $script || return 1
+  [ ! -e /etc/systemd/system/multi-user.target.wants/$unit ] || return 0
+  write_durably /etc/systemd/system/$unit << UNIT && systemctl enable --quiet --no-reload $unit
+[Unit]
+Description=Remove the temporary objects of an interrupted backup
+ConditionDirectoryNotEmpty=/var/lib/slipway/leases
+
+[Service]
+ExecStart=/bin/bash $script
+
+[Install]
+WantedBy=multi-user.target
+UNIT
+}
+
+take_lease() { # PREFIX SECONDS
+  # A backup matters more than its cleanup, which the next backup repeats.
+  watch_leases_at_boot "$2" || true
+  mkdir -p /var/lib/slipway/leases && touch "/var/lib/slipway/leases/$1" && sync /var/lib/slipway/leases && detach watch_lease "$@"
+}
+renew_lease() { touch -c "/var/lib/slipway/leases/$1"; } # PREFIX
+lease_dump() { echo "${*:2}" >> "/var/lib/slipway/leases/$1"; } # PREFIX NAMESPACE POD CONTAINER FILE

@@ -5,7 +5,7 @@ import { scriptFile } from '@/lib/text/script-file';
 /** Returns the output of `script`, then each deletion. `objects` are those with the clone label. */
 function run(objects: string[], script: string): string[] {
   const text = `cd "$(mktemp -d)"; trap 'cat deleted; rm -r "$PWD"' EXIT; touch deleted
-${scriptFile('lib/operations/volumes/temporary.sh').replaceAll('/run/slipway', './run').replace('/run/systemd', './none')}
+${scriptFile('lib/operations/volumes/temporary.sh').replace(/\/(run|etc|var)\//g, '.$&')}
 kubectl() {
   case $* in
     get*backup-clone*) echo '${objects.join('\n')}' ;;
@@ -37,7 +37,19 @@ test('keeps the record of a CephFS snapshot until Ceph has removed it', () => {
 
 test.runIf(process.platform === 'linux')('the host removes clones and dumps when the lease expires', () => {
   const script = `timeout() { "\${@:2}"; }
-mkdir -p run/leases; lease_dump mine shop db main '/my data/dump'; take_lease mine 0
-while [ -e run/leases/mine ]; do sleep 0.1; done`;
+mkdir -p var/lib/slipway/leases; lease_dump mine shop db main '/my data/dump'; take_lease mine 0
+while [ -e var/lib/slipway/leases/mine ]; do sleep 0.1; done`;
   expect(run([clone], script)).toEqual(['Volume.longhorn.io mine-1', 'file /my data/dump']);
+});
+
+test.runIf(process.platform === 'linux')('a lease still expires after a power cut', () => {
+  // The boot script inherits only the stand-ins.
+  const script = `mkdir -p run/systemd/system etc/systemd/system
+timeout() { "\${@:2}"; }; systemd-run() { :; }; systemctl() { [ "$1" != enable ] || echo "\${@: -1}" > enabled; }
+take_lease mine 0; lease_dump mine shop db main /dump
+rm -r run; export -f kubectl timeout
+$(sed -n 's/^ExecStart=//p' "etc/systemd/system/$(cat enabled)")
+ls var/lib/slipway/leases`;
+  const objects = [clone, 'Volume other-1 longhorn-system'];
+  expect(run(objects, script)).toEqual(['Volume.longhorn.io mine-1', 'file /dump']);
 });

@@ -5,7 +5,7 @@ import { FakeCluster, gib, samplePodWithClaims } from './testing/fake-cluster';
 import { VolumeFailure } from './volume-hosts';
 
 const live = (fallback: string) => ({ method: 'live', fallback });
-const removesAll = /remove_temporary slipway-backup-\w+$/;
+const removesAll = /remove_temporary slipway-backup-\w{18}$/;
 
 describe('snapshots', () => {
   test.each([[[samplePodWithClaims('db', ['data'])]], [[]]])(

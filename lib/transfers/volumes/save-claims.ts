@@ -20,8 +20,8 @@ const attempts = 3;
  */
 export async function saveClaims(hosts: VolumeHosts, transfer: ClaimsTransfer): Promise<void> {
   const { namespace, prefix } = transfer;
-  // After a restart of Slipway, an earlier attempt's clone may occupy the space for this one.
-  await hosts.cluster(`remove_leased ${prefix}`, { seconds: 300 }).catch(volumeFailure);
+  // After a restart of Slipway or a move to another host, an earlier attempt's clone may occupy the space for this one.
+  await hosts.cluster(`remove_temporary ${prefix}`, { seconds: 300 }).catch(volumeFailure);
   for (let number = 1; ; number++) {
     const temporary = new TemporaryResources(hosts, prefix);
     try {
