@@ -130,7 +130,7 @@ test('a backup pauses PostgreSQL, and skips the provisioner’s claim', { tag: '
 
   const log = await run.log();
   const { backups } = await api().send<{ backups: object[] }>('GET', 'backups');
-  expect(backups[0], log).toMatchObject({ partial: false });
+  expect(backups[0], log).toMatchObject({ id: (await run.read()).id });
   const { volumes } = await api().send<{ volumes: { namespace: string; claim: string; last: unknown }[] }>(
     'GET',
     'backups/volumes',

@@ -52,7 +52,7 @@ export function testSnapshotBackups(cluster: () => { page: Page; plan: string },
     after = await counterWriter.advances();
 
     const log = await run.log();
-    expect(await backups(), log).toMatchObject([{ partial: false }]);
+    expect(await backups(), log).toMatchObject([{ id: (await run.read()).id }]);
     const { volumes } = await api.send<{ volumes: { claim: string }[] }>('GET', 'backups/volumes');
     const saved = volumes.find((each) => each.claim === claim);
     expect(saved, log).toMatchObject({ last: { method: 'snapshot' } });

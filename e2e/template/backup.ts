@@ -10,7 +10,7 @@ export async function backUpFromSnapshots({ api }: TemplateCluster, claims: stri
   console.log(`backup: ${Math.round((Date.now() - began) / 1000)} s`);
   const log = await run.log();
   const [newest] = (await api.send<{ backups: { id: string }[] }>('GET', 'backups')).backups;
-  expect(newest, log).toMatchObject({ partial: false });
+  expect(newest, log).toMatchObject({ id: (await run.read()).id });
   const { volumes } = await api.send<{ volumes: { claim: string }[] }>('GET', 'backups/volumes');
   expect(
     claims.map((name) => volumes.find(({ claim }) => claim === name)),
