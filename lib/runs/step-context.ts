@@ -65,6 +65,12 @@ export class StepContext {
     this.state = attempt.state;
   }
 
+  /** A context for work within the current stage that `signal` can cancel too. */
+  cancelledBy(signal: AbortSignal): StepContext {
+    const { drive, step, attempt, cancel, state } = this;
+    return new StepContext(drive, step, { ...attempt, state }, AbortSignal.any([cancel, signal]));
+  }
+
   get ref(): ActRef {
     return { runId: this.drive.held.runId, stepId: this.step.id, attempt: this.attempt.number };
   }

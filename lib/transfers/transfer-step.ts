@@ -4,6 +4,8 @@ import { withoutNetworkVolumes } from '@/lib/recovery/network-volumes';
 import { objectsOfStage, type SavedObject } from '@/lib/recovery/objects';
 import { repositoryOf } from '@/lib/recovery/plan-repository';
 import type { Repository } from '@/lib/recovery/repository';
+import { backupSettings } from '@/lib/recovery/settings';
+import { unlessTargetStalls } from '@/lib/recovery/stalled-target';
 import type { Transfer } from '@/lib/runbook/transfer';
 import { type ScriptEnd, withStrictMode } from '@/lib/runs/hosts-port';
 import { runTransferCleanup } from '@/lib/runs/release';
@@ -26,29 +28,32 @@ export async function transferStep(context: StepContext): Promise<void> {
   if (!transfer) return;
   try {
     if (transfer.kind === 'local') return await onHost(context, transfer, (run) => run(async () => {}));
-    const { repository, settings } = await repositoryOf(context.drive.planId, {
-      patient: true,
-      signal: context.signal,
-      log: (text) => context.say(text),
-    });
-    if (transfer.kind === 'begin') return await beginBackup(context, repository, transfer);
-    if (transfer.kind === 'commit') return await commitBackup(context, repository, settings, transfer);
-    if (transfer.kind === 'save-claims') return await transferClaims(context, repository, transfer);
-    if (transfer.kind === 'load-folder')
-      return await onHost(context, transfer, (_run, place) =>
-        loadFolder(context, repository, { ...transfer, ...place }),
-      );
-    if (transfer.kind === 'save-folders')
-      return await onHost(context, transfer, async (_run, place) => {
-        const saved = await saveFolders(context, repository, { ...place, parts: transfer.parts });
-        for (const [part, each] of Object.entries(saved)) await recordPart(context, part, each);
-      });
-    await onHost(context, transfer, (run) => stream(context, repository, transfer, run));
+    const { target } = (await backupSettings(context.drive.planId)) ?? {};
+    await unlessTargetStalls(target, context.signal, (stalled) => withTarget(context.cancelledBy(stalled), transfer));
   } catch (error) {
     if (!isFailure(error)) throw error;
     await writeOutput(context, error.message);
     throw new StepFailure('transfer', error.code);
   }
+}
+
+async function withTarget(context: StepContext, transfer: Exclude<Transfer, { kind: 'local' }>): Promise<void> {
+  const { repository, settings } = await repositoryOf(context.drive.planId, {
+    patient: true,
+    signal: context.signal,
+    log: (text) => context.say(text),
+  });
+  if (transfer.kind === 'begin') return await beginBackup(context, repository, transfer);
+  if (transfer.kind === 'commit') return await commitBackup(context, repository, settings, transfer);
+  if (transfer.kind === 'save-claims') return await transferClaims(context, repository, transfer);
+  if (transfer.kind === 'load-folder')
+    return await onHost(context, transfer, (_run, place) => loadFolder(context, repository, { ...transfer, ...place }));
+  if (transfer.kind === 'save-folders')
+    return await onHost(context, transfer, async (_run, place) => {
+      const saved = await saveFolders(context, repository, { ...place, parts: transfer.parts });
+      for (const [part, each] of Object.entries(saved)) await recordPart(context, part, each);
+    });
+  await onHost(context, transfer, (run) => stream(context, repository, transfer, run));
 }
 
 /** Runs the transfer's script. @throws StepFailure */

@@ -1,11 +1,13 @@
 #!/bin/bash
 # Finds a volume's folder. tar streams copy one volume to another, and restore backups of manifest format 1.
+. lib/recovery/volumes/stall.sh
 
 # INDEX: the folder of a volume. $located is that folder, or the UID of the pod that mounts it (mount.sh).
 volume_folder() {
   local group
   # shellcheck disable=SC2154
   if [[ $located == /* ]]; then
+    require_storage "$located" || return 1
     # Created if it is missing, as the kubelet would. A missing parent suggests that its disk isn't mounted.
     [ -d "${located%/*}" ] || { echo "${located%/*} is missing on this host. Mount its disk, then retry" >&2; return 1; }
     mkdir -p "$located" && echo "$located"
@@ -13,6 +15,7 @@ volume_folder() {
   fi
   # A container can fake a folder, but not its cgroup.
   while IFS= read -r group; do
+    require_storage "${group%/cgroup}/root/volume/$1" || return 1
     [ ! -d "${group%/cgroup}/root/volume/$1" ] || { echo "${group%/cgroup}/root/volume/$1"; return 0; }
   done < <(grep -lsE "pod${located//-/[-_]}" /proc/[0-9]*/cgroup || true)
   echo 'The pod that mounts the volume no longer runs on this host' >&2

@@ -6,6 +6,7 @@
 : "${pod?its name}"
 : "${node?where the first claim is provisioned if it has no volume yet; empty for any}"
 . lib/runbook/wait-for.sh
+. lib/recovery/volumes/stall.sh
 
 users_of() { # CLAIM: `POD NODE` for each pod that uses it
   # shellcheck disable=SC2016
@@ -51,6 +52,31 @@ pod_runs() {
   [ "$(kubectl -n "$namespace" get pod "$pod" -o 'jsonpath={.status.phase}')" != Running ] || return 0
   kubectl -n "$namespace" get events --field-selector "involvedObject.name=$pod,type=Warning" -o 'jsonpath={range .items[*]}{.message}{"\n"}{end}' | tail -n 1
   return 1
+}
+
+nfs_server_of() { # CLAIM: prints nothing for other storage
+  local volume class server provisioner
+  IFS='|' read -r volume class < <(kubectl -n "$namespace" get persistentvolumeclaim "$1" -o 'jsonpath={.spec.volumeName}|{.spec.storageClassName}{"\n"}')
+  [ -z "$volume" ] || { kubectl get persistentvolume "$volume" -o 'jsonpath={.spec.nfs.server}{.spec.csi.volumeAttributes.server}'; return; }
+  IFS='|' read -r server provisioner < <(kubectl get storageclass "$class" -o 'jsonpath={.parameters.server}|{.provisioner}{"\n"}')
+  [ -z "$server" ] || { echo "$server"; return; }
+  local variable='.spec.template.spec.containers[0].env'
+  kubectl get deployments --all-namespaces -o "jsonpath={range .items[*]}{${variable}[?(@.name==\"PROVISIONER_NAME\")].value} {${variable}[?(@.name==\"NFS_SERVER\")].value}{\"\\n\"}{end}" |
+    awk -v name="$provisioner" '$1 == name && !seen++ { print $2 }'
+}
+
+# The kubelet retries a mount forever, and its events may not name the server.
+await_mount() {
+  local what="claim $namespace/${claims%% *} to be mounted" server
+  ! wait_for 15 "$what" pod_runs 2> /dev/null || return 0
+  server=$(nfs_server_of "${claims%% *}" 2> /dev/null) || server=''
+  if [ -n "$server" ]; then
+    what+=" from NFS server $server"
+    ! wait_for "$(stall_seconds "$server")" "$what" pod_runs 2> /dev/null || return 0
+    # shellcheck disable=SC2016
+    timeout 5 bash -c ': > "/dev/tcp/$0/2049"' "${server//[][]/}" 2> /dev/null || { report_stall "$server"; return 1; }
+  fi
+  wait_for 600 "$what" pod_runs
 }
 
 unmount_claims() { kubectl -n "$namespace" delete pod "$pod" --ignore-not-found "$@" > /dev/null; } # OPTION…
@@ -106,6 +132,6 @@ mount_claims() {
   [ -n "$image" ] || image=$(kubeadm config images list --kubernetes-version "$(kubeadm version -o short)" | grep '/pause:')
   unmount_claims --timeout=90s
   create_pod "$image" "$wanted"
-  wait_for 600 "claim $namespace/${claims%% *} to be mounted" pod_runs >&2
+  await_mount >&2
   kubectl -n "$namespace" get pod "$pod" -o 'jsonpath={.spec.nodeName} {.metadata.uid}'
 }

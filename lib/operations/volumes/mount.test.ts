@@ -61,3 +61,25 @@ test.each([
   });
   expect([status, String(stderr)]).toEqual([1, expect.stringContaining(error)]);
 });
+
+test.each([
+  ['its volume', 'pv|nfs', '|', 'nas-1'],
+  ['its StorageClass', '|nfs', 'nas-2|nfs.csi.k8s.io', 'nas-2'],
+  ['its provisioner', '|nfs', '|example.com/nfs', 'nas-3'],
+])('a claim that never mounts fails with the unreachable NFS server of %s', (_title, claim, storageClass, server) => {
+  const script = `${mountFunctions({ namespace: 'shop', claim: 'data' })}
+kubectl() {
+  case $* in
+    *persistentvolumeclaim*) echo '${claim}' ;;
+    *persistentvolume*) echo nas-1 ;;
+    *storageclass*) echo '${storageClass}' ;;
+    *deployments*) printf '%s\\n' ' ' 'other nas-4' 'example.com/nfs nas-3' ;;
+  esac
+}
+sleep() { SECONDS=$((SECONDS + 60)); }
+timeout() { return 124; }
+install() { :; }
+await_mount`;
+  const { status, stderr } = spawnSync('bash', ['--norc', '-Eeuo', 'pipefail', '-c', script], { encoding: 'utf8' });
+  expect([status, stderr]).toEqual([1, expect.stringContaining(`The storage at ${server} does not respond`)]);
+});

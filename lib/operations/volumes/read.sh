@@ -1,16 +1,19 @@
 #!/bin/bash
 # Finds a volume's files on its node, and recognizes databases by them.
 . lib/operations/volumes/pause.sh
+. lib/recovery/volumes/stall.sh
 
 pod_folder() { # UID VOLUME: where the kubelet mounted the whole volume, whatever subPath the containers use
   local found
   found=$(awk -v wanted="/pods/$1/volumes/[^/]+/$2(/mount)?\$" '$5 ~ wanted { print $5; exit }' /proc/self/mountinfo)
   [ -n "$found" ] || { echo "Volume $2 is no longer mounted on this host" >&2; return 1; }
-  echo "${found//\\040/ }"
+  found=${found//\\040/ }
+  require_storage "$found" && echo "$found"
 }
 
 # Never created here: an empty copy would displace the volume's last good one.
 host_folder() { # FOLDER
+  require_storage "$1" || return 1
   [ -d "$1" ] || { echo "$1 is missing on this host. Mount its disk, restore the volume, or exclude the claim" >&2; return 1; }
   echo "$1"
 }

@@ -18,6 +18,7 @@ import { loadFolder } from '@/lib/transfers/folder-transfer';
 import { transferClaims } from '@/lib/transfers/volumes/claims-transfer';
 import { FakeCluster } from '@/lib/transfers/volumes/testing/fake-cluster';
 import { saveVolumeSteps } from './save';
+import { mountedVolumeScripts } from './steps';
 
 vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: {} }) }));
 vi.mock('@/lib/recovery/settings', () => ({ backupSettings: async () => ({ catalog }) }));
@@ -86,7 +87,8 @@ async function backUp(cluster: FakeCluster, options: Options = {}): Promise<Save
 }
 
 async function restored(saved: SavedPart): Promise<string> {
-  const script = `sync() { :; }; load_folder ${home}/restored`;
+  const load = mountedVolumeScripts('load_folder "$volume0"', { namespace: 'shop', claim: 'data' });
+  const script = `sync() { :; }; located=${home}/restored\n${load.script}`;
   await loadFolder(contextOf(onNfs()), repository, { host: 'a', part: 'data', script, ...saved });
   return bash('cat restored/*');
 }

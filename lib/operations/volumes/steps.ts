@@ -32,13 +32,18 @@ export function mountFunctions(volume: Claim, { node = '', more = [] }: Mount = 
   });
 }
 
+/** Makes a script fail if the storage of a folder stops responding. It needs `fileFunctions`. @param folders shell words */
+export const unlessStalled = (script: string, folders: string[]): string =>
+  `use_volumes() {\n${script}\n}\nunless_stalled use_volumes ${folders.join(' ')}`;
+
 /** The scripts of a transfer that runs `command` on the node of the volumes, with their folders in `$volume0`, `$volume1` and so on. */
 export function mountedVolumeScripts(command: string, volume: Claim, mount: Mount = {}) {
   const functions = mountFunctions(volume, mount);
   const folders = [volume, ...(mount.more ?? [])].map((_claim, index) => `volume${index}=$(volume_folder ${index})`);
+  const watched = folders.map((_folder, index) => `"$volume${index}"`);
   return {
     locate: `${functions}\nmount_claims`,
-    script: [fileFunctions(), ...folders, command].join('\n'),
+    script: [fileFunctions(), ...folders, unlessStalled(command, watched)].join('\n'),
     release: `${functions}\nunmount_claims --wait=false`,
   };
 }

@@ -2,6 +2,7 @@
 # The functions that a folder transfer's script can call. session.sh sets the variables `transfer_*`. Each command is checked explicitly,
 # because `set -e` has no effect in a function that is called in a condition.
 # shellcheck disable=SC2154
+. lib/recovery/volumes/stall.sh
 . lib/recovery/volumes/folder.sh
 
 tell_slipway() { { flock 9 && echo "$*" >&9; } 9<> "$transfer_work/control"; } # WORD…
@@ -17,10 +18,10 @@ host_restic() { # ARGUMENT…
   return "$status"
 }
 
-# A hard NFS mount or CephFS blocks its readers for as long as the server is off. statfs always asks the server.
 watch_storage() { # FOLDER
-  while timeout -s KILL 120 stat -f "$1" || [ $? != 137 ]; do sleep 10; done
-  tell_slipway stalled
+  local problem
+  while problem=$(require_storage "$1" 2>&1); do sleep 10; done
+  tell_slipway stalled "$problem"
 }
 
 save_folder() ( # PART FOLDER METHOD
@@ -94,4 +95,5 @@ check_saved_folder() {
   host_restic dump --no-lock --no-cache "$transfer_snapshot" / > /dev/null && echo 'All files in the backup are readable'
 }
 
+export -f mount_source stall_marker stall_seconds report_stall require_storage
 export -f volume_tar empty_folder tell_slipway host_restic watch_storage save_folder load_folder check_saved_folder

@@ -47,9 +47,9 @@ describe('with a folder as the target', { timeout: 180_000 }, () => {
   });
 
   test('a folder backup aborts when the storage stops responding', async () => {
-    const blocked = 'cd() { sleep 3600; }; timeout() { command timeout "$1" "$2" 0.1 sleep 3600; }';
+    const blocked = 'stall_folder=.; cd() { sleep 3600; }; timeout() { command timeout "$1" "$2" 0.1 sleep 3600; }';
     await expect(host().save(`${blocked}; save_folder data a live`)).rejects.toThrow(
-      'failed: The storage has not responded',
+      /failed: The storage at \S+ does not respond/,
     );
   });
 

@@ -28,7 +28,7 @@ type Save = { parts: Record<string, string | undefined>; tags: string[] };
 type SaveEnd = HostShellResult & { saved: Record<string, SavedPart> };
 
 const cleanupMs = 15_000;
-const stalled = new Error('The storage has not responded for 2 minutes. Check its server');
+class Stalled extends Error {}
 
 /** Runs a script that saves folders. `saved` has every part if the script succeeds, and otherwise none. @throws BackupFailure */
 export async function saveOnHost(transfer: FolderTransfer, save: Save): Promise<SaveEnd> {
@@ -56,10 +56,11 @@ function saveOnce(transfer: FolderTransfer, { parts, tags }: Save, volumes: Acce
     const reported: SaveEnd['saved'] = {};
     let saved: SaveEnd['saved'] = {};
     let locked = false;
-    const onMessage = ([word, part = '', method, snapshot = '', bytes, root]: string[]) => {
+    const onMessage = ([word, ...rest]: string[]) => {
+      const [part = '', method, snapshot = '', bytes, root] = rest;
       locked ||= word === 'locked';
       // The blocked script may never exit.
-      if (word === 'stalled') stop.abort(stalled);
+      if (word === 'stalled') stop.abort(new Stalled(rest.join(' ')));
       if (word !== 'saved' || !Object.hasOwn(parts, part)) return;
       const { data } = savedPartSchema.safeParse({ snapshot, bytes: Number(bytes), files: true, method, root });
       if (data && endpoint.snapshots.has(snapshot)) reported[part] = data;
@@ -82,8 +83,8 @@ function saveOnce(transfer: FolderTransfer, { parts, tags }: Save, volumes: Acce
       saved = reported;
       return { ...end, saved };
     } catch (error) {
-      if (error !== stalled) throw error;
-      return { exitCode: 1, stderr: stalled.message, saved };
+      if (!(error instanceof Stalled)) throw error;
+      return { exitCode: 1, stderr: error.message, saved };
     } finally {
       await cleanUp(volumes, endpoint, locks, Object.values(saved));
     }

@@ -29,9 +29,14 @@ const failureOf = (stderr: string) =>
 
 function hostsOf(context: StepContext, repository: Repository, { locate, script }: ClaimsTransfer): VolumeHosts {
   const { drive } = context;
+  const orCancel = (signal?: AbortSignal) => (signal ? AbortSignal.any([context.signal, signal]) : context.signal);
   // Output isn't logged: pods' definitions contain passwords.
-  const run = async (host: string, text: string, { seconds = 180, input, cleanup }: CommandOptions = {}) => {
-    const signal = cleanup ? drive.shutdown : context.signal;
+  const run = async (
+    host: string,
+    text: string,
+    { seconds = 180, input, cleanup, signal: stop }: CommandOptions = {},
+  ) => {
+    const signal = cleanup ? drive.shutdown : orCancel(stop);
     signal.throwIfAborted();
     const chunks: Buffer[] = [];
     const end = await drive.hosts.read(host, withStrictMode(text), {
@@ -44,7 +49,6 @@ function hostsOf(context: StepContext, repository: Repository, { locate, script 
     if (end.exitCode !== 0) throw failureOf(end.stderr);
     return Buffer.concat(chunks).toString();
   };
-  const orCancel = (signal?: AbortSignal) => (signal ? AbortSignal.any([context.signal, signal]) : context.signal);
   return {
     cluster: (command, options) => run(context.step.host, `${locate}\n${command}`, options),
     node(host, command, options) {

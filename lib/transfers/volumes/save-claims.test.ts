@@ -262,6 +262,14 @@ describe('database dumps', () => {
     expect(cluster.commands.at(-1)).toMatch(removesAll);
   });
 
+  test('stops a dump whose storage no longer responds', async () => {
+    const cluster = new FakeCluster({ data: { ...data, on: 'nfs' } })
+      .on(/dump_into/, (signal) => signal && once(signal, 'abort'))
+      .fails(/pod_folder/, 'nas does not respond');
+    await expect(cluster.save()).rejects.toThrow('shop/data: nas does not respond');
+    expect(cluster.log.join()).toContain('without a dump. nas does not respond');
+  });
+
   test('reports a failed dump without exposing its password', async () => {
     const cluster = new FakeCluster({ data }).fails(/dump_into/, `bad line: ${data.command}, value 'hunter2'`);
     expect(await cluster.save()).toMatchObject({ data: { method: 'snapshot', fallback: 'dump-failed' } });

@@ -3,6 +3,8 @@ import type { SavedPart } from '@/lib/recovery/manifest';
 export type CommandOptions = {
   seconds?: number;
   input?: string;
+  /** Stops the command early. */
+  signal?: AbortSignal;
   /** Don't retry the command after a lost connection. */
   once?: true;
   /** Run the command even after cancellation. */
