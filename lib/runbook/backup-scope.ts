@@ -35,8 +35,7 @@ type Claim = {
 /** Claims that aren't worth restoring: metrics, caches, scratch space, and the files of a database that is dumped instead. */
 export function isDisposableClaim({ metadata = {} }: Claim): boolean {
   const { name = '', namespace = '', labels = {}, ownerReferences = [] } = metadata;
+  if (safetyCopyLabel in labels) return true;
   if (namespace === rainbondNamespace) return /rbd-(db|etcd|monitor)|cache/.test(name);
-  return (
-    isSystemNamespace(namespace) || safetyCopyLabel in labels || ownerReferences.some(({ kind }) => kind === 'Pod')
-  );
+  return isSystemNamespace(namespace) || ownerReferences.some(({ kind }) => kind === 'Pod');
 }

@@ -1,6 +1,6 @@
 import type { V1ObjectMeta } from '@kubernetes/client-node';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
-import { pendingLabel, safetyCopyLabel } from '@/lib/runbook/backup-scope';
+import { pendingLabel, rainbondNamespace, safetyCopyLabel } from '@/lib/runbook/backup-scope';
 import type { Runbook, Step } from '@/lib/runbook/runbook';
 import { sha256 } from '@/lib/runbook/sha256';
 import { type StepDraft, step } from '@/lib/runbook/step';
@@ -53,9 +53,16 @@ export const unused = (volume: Claim): string => `${mountFunctions(volume)}
 users=$(users_of ${volume.claim})
 [ -z "$users" ] || { echo "These pods still use the volume. Stop them, then retry: $users" >&2; exit 1; }`;
 
+/** Omits a script unless the volume is one of Rainbond's own. */
+const forRainbond = ({ namespace }: Claim, text: string) => (namespace === rainbondNamespace ? `${text}\n` : '');
+
 export const stopApplication = (volume: Claim): Draft => ({
   action: 'restore-volume-stop',
-  act: `${workloads(volume)}\nstop_workloads ${volume.namespace} $workloads`,
+  act: `${workloads(volume)}
+${script('terminating')}
+protect_terminating ${volume.namespace} ${volume.claim} "$workloads"
+${forRainbond(volume, `${script('operator')}\nstop_operator`)}stop_workloads ${volume.namespace} $workloads
+${forRainbond(volume, '# Pods without a grace period leave the API 2 s before their processes end.\nsleep 3')}`,
   verify: unused(volume),
   deadlineSeconds: { act: 1800 },
   estimateSeconds: 30,
@@ -64,7 +71,8 @@ export const stopApplication = (volume: Claim): Draft => ({
 /** @param first a script to run before the workloads start */
 export const startApplication = (volume: Claim, first = ''): Draft => ({
   action: 'restore-volume-start',
-  act: `${first}\n${workloads(volume)}\nfor workload in $workloads; do resume ${volume.namespace} "$workload"; done`,
+  act: `${first}\n${workloads(volume)}\nfor workload in $workloads; do resume ${volume.namespace} "$workload"; done
+${forRainbond(volume, `${script('operator')}\nstart_operator`)}`,
   verify: `${workloads(volume)}
 blocked=$(blocked_workloads)
 for workload in $workloads; do

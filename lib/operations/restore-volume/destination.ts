@@ -34,14 +34,12 @@ export const safetyCopyName = ({ namespace, claim }: Claim, kept: Pick<SafetyCop
     kept.some((each) => each.namespace === namespace && each.copy === name),
   );
 
-/** The claims that a restore may write to. */
-export const applicationClaims = ({ claims }: ClusterStorage): Claim[] =>
+/** The claims that a volume may be restored into. One of Rainbond's own claims accepts only its own backup. */
+export const writableClaims = ({ claims }: ClusterStorage, source: Claim): Claim[] =>
   claims
-    .filter(
-      (each) => !isDisposableClaim(each) && !each.metadata?.deletionTimestamp && each.spec?.volumeMode !== 'Block',
-    )
+    .filter((each) => !isDisposableClaim(each) && each.spec?.volumeMode !== 'Block')
     .map(({ metadata }) => ({ namespace: metadata?.namespace ?? '', claim: metadata?.name ?? '' }))
-    .filter(({ namespace }) => isTeamNamespace(namespace));
+    .filter((each) => isTeamNamespace(each.namespace) || nameOf(each) === nameOf(source));
 
 /** @param name NAMESPACE/CLAIM */
 export function existingClaim(
@@ -51,7 +49,7 @@ export function existingClaim(
 ): Destination | Refusal {
   const { cluster } = context;
   const refuse = (code: string) => refusal(code, { volume: name });
-  const claim = applicationClaims(cluster).find((each) => nameOf(each) === name);
+  const claim = writableClaims(cluster, context.saved.volume).find((each) => nameOf(each) === name);
   const object = claim && findClaim(cluster, claim);
   if (!object) return refuse('no-claim');
   // A new safety copy would contain only partly restored data.
@@ -63,6 +61,7 @@ export function existingClaim(
   const node = bound ? nodeOf(bound) : context.saved.volume.node;
   const volume = { ...claim, node: readyNode(cluster, node) };
   if (current === 'replace') return replacement(context, volume, spec, object);
+  if (object.metadata?.deletionTimestamp) return refuse('terminating');
   const exclusive = pods.length > 0 && spec.accessModes?.includes('ReadWriteOncePod');
   if (exclusive) return refuse('single-pod');
   // Binding an unbound claim would start the pods that wait for it.
@@ -88,7 +87,8 @@ export function newClaim(context: Context, typed: string, original: Spec): Desti
   const usual = used(saved.volume.claim) ? firstUnused(saved.volume.claim, 'restored', used) : saved.volume.claim;
   const [claim = '', namespace = saved.volume.namespace, ...rest] = (typed || usual).split('/').reverse();
   if (rest.length > 0 || !savedVolumeSchema.shape.claim.safeParse(claim).success) return refusal('bad-name', { typed });
-  if (!isTeamNamespace(namespace) || !cluster.namespaces.some(({ metadata }) => metadata?.name === namespace))
+  const allowed = isTeamNamespace(namespace) || namespace === saved.volume.namespace;
+  if (!allowed || !cluster.namespaces.some(({ metadata }) => metadata?.name === namespace))
     return refusal('no-namespace', { namespace });
   const volume = { namespace, claim, node: readyNode(cluster, saved.volume.node) };
   if (findClaim(cluster, volume)) return refusal('exists', { volume: nameOf(volume) });

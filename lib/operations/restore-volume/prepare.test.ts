@@ -23,7 +23,7 @@ const usual = {
   volumes: ['pv-manual7', 'pv-manual9'].map((name) => savedObject('PersistentVolume', name)),
   pods: [savedObject('Pod', 'shop/web', { spec: { volumes: [{ persistentVolumeClaim: { claimName: 'manual7' } }] } })],
   classes: [savedObject('StorageClass', 'longhorn')],
-  namespaces: ['shop', 'test', 'kube-system'].map((name) => savedObject('Namespace', name)),
+  namespaces: ['shop', 'test', 'kube-system', 'rbd-system'].map((name) => savedObject('Namespace', name)),
   nodes: ['node-1', 'node-2'].map((name) => savedObject('Node', name)),
   quotas: [],
 };
@@ -62,6 +62,7 @@ const emptyExport = {
   spec: { nfs: { server: 'nas', path: '/srv' } },
 };
 const classWith = (parameters: object) => ({ classes: [{ ...usual.classes[0], parameters }] });
+const terminating = claim({}, { deletionTimestamp: '2026-01-01T00:00:00Z' });
 const pending = claim({}, { labels: { 'slipway.io/restore-pending': 'true' } });
 
 test.each<[string, object, object]>([
@@ -88,6 +89,10 @@ test.each<[string, object, object]>([
     { current: 'replace' },
     { ...pending, ...classWith({ pathPattern: `\${.PVC.name}` }) },
   ],
+  ['create room load stop swap start', { current: 'replace' }, terminating],
+  ['create room load stop swap start', { volume: 'rbd-system/rbd-hub', current: 'replace' }, {}],
+  ['check create room stop keep load start', { volume: 'rbd-system/rbd-hub' }, {}],
+  ['create room load', { volume: 'rbd-system/rbd-hub', destination: 'new' }, {}],
   // A pod is waiting for the deleted claim.
   ['create room load stop swap start', { destination: 'new' }, { claims: [] }],
 ])('a volume restore runs the steps "%s" for the form %j (case %#)', async (actions, form, change) => {
@@ -98,7 +103,9 @@ test.each<[string, object, object]>([
 test.each<[string, object, object | null]>([
   ['backup-gone', { backup: 'deleted' }, {}],
   ['not-saved', { volume: 'shop/manual9' }, {}],
-  ['not-saved', { volume: 'rbd-system/rbd-hub' }, {}],
+  ['terminating', {}, terminating],
+  ['terminating', { current: 'overwrite' }, terminating],
+  ['no-namespace', { destination: 'new', newClaim: 'rbd-system/a' }, {}],
   ['unreadable', {}, null],
   ['no-claim', {}, { claims: [] }],
   ['no-claim', {}, claim({ volumeMode: 'Block' })],

@@ -8,15 +8,16 @@ import { chosenBackup } from '../restore-platform/chosen-backup';
 import { savedObjects } from '../restore-platform/saved-objects';
 import { formatSnapshotTime } from '../snapshots/chosen-snapshot';
 import { type SavedCopy, savedCopies } from '../volumes/saved-copy';
-import { nameOf } from '../volumes/steps';
+import { type Claim, nameOf } from '../volumes/steps';
 import { compileVolumeRestore, type Destination } from './compile';
-import { applicationClaims, existingClaim, newClaim } from './destination';
+import { existingClaim, newClaim, writableClaims } from './destination';
 import { checkLonghornRoom } from './longhorn-room';
 import { findClaim, readClusterStorage } from './look';
 import type { restoreVolume } from './operation';
 
 type Asked = z.output<typeof restoreVolume.form>;
 
+const isRainbonds = ({ namespace }: Claim) => namespace === rainbondNamespace;
 const asChoices = (values: string[]) => values.map((value) => ({ value, text: value }));
 
 /** The page shows only the fields that apply to the destination. */
@@ -40,8 +41,8 @@ export async function prepareVolumeRestore(planId: string, asked: Asked): Promis
     ({ volumes }) => !asked.volume || volumes.map(nameOf).includes(asked.volume),
   );
   const all = backup ? [...savedCopies(backup, (await backupSettings(planId))?.catalog ?? [])] : [];
-  // Rainbond's own volumes are consistent only with the database from the same backup.
-  const copies = new Map(all.filter(([, { volume }]) => volume.namespace !== rainbondNamespace));
+  // The first volume is the default, so Rainbond's own come last.
+  const copies = new Map(all.toSorted(([, a], [, b]) => Number(isRainbonds(a.volume)) - Number(isRainbonds(b.volume))));
   const volume = asked.volume || ([...copies.keys()][0] ?? '');
   const choices = { backup: backups, volume: asChoices([...copies.keys()]), claim: asChoices([]) };
   const known = {
@@ -55,7 +56,7 @@ export async function prepareVolumeRestore(planId: string, asked: Asked): Promis
   if (!saved) return { ...known, ...refusal(volume ? 'not-saved' : 'no-volumes', { volume }) };
   const cluster = await readClusterStorage(planId);
   if ('problem' in cluster) return { ...known, ...refusal('unreadable', cluster) };
-  choices.claim = asChoices(applicationClaims(cluster).map(nameOf));
+  choices.claim = asChoices(writableClaims(cluster, saved.volume).map(nameOf));
   const destination = await destinationOf(planId, { plan, cluster, saved }, asked);
   if ('why' in destination) return { ...known, ...destination };
   const room = checkLonghornRoom(cluster, destination, saved.bytes);
@@ -104,7 +105,11 @@ function sectionsOf(destination: Destination, saved: SavedCopy, older: boolean, 
       class: created.spec.storageClassName,
     }),
   };
-  const { what, notes } = texts[mode];
+  const { what, notes: usual } = texts[mode];
+  // The admission policy exempts Rainbond's namespace.
+  const notes = isRainbonds(volume)
+    ? [...(mode === 'new' ? [] : ['newer', 'operator']), ...usual.filter((text) => text !== 'policy')]
+    : usual;
   const inPlace = mode === 'copy' || mode === 'overwrite';
   const source = nameOf(saved.volume);
   return [

@@ -59,7 +59,7 @@ test('a second restore keeps the first safety copy, and annotations cannot injec
     labels: { 'slipway.io/kept-copy': 'true' },
     annotations: { 'slipway.io/kept-copy': original },
   });
-  const claims = [claim('shop/data-before-restore-1', {}, copyOf('data')), claim('shop/odd', {}, copyOf('a; b'))];
+  const claims = [claim('shop/data-before-restore-1', {}, copyOf('data')), claim('rbd-system/odd', {}, copyOf('a; b'))];
   const { kept, volumes: saved } = classifyVolumes({ claims, volumes, pods: [] });
   expect(saved).toEqual([]);
   expect(kept).toMatchObject([{ claim: 'data', copy: 'data-before-restore-1', complete: false }]);
