@@ -105,3 +105,8 @@ test.each(languages)('says when a restore skipped parts (%s)', async (language) 
   expect(await cardOf('restore-platform', language, null, false, true)).toContain(except);
   expect(await cardOf('restore-platform', language)).not.toContain(except);
 });
+
+test.each(languages)('a platform restore names the volumes that it didn’t load (%s)', async (language) => {
+  expect(await cardOf('restore-platform', language)).not.toContain('shop/manual7');
+  expect(await cardOf('restore-platform', language, null, false, true)).toContain('<li>shop/manual7');
+});

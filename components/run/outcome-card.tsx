@@ -15,9 +15,11 @@ import { Icon } from '@/components/ui/icons';
 import Link from '@/components/ui/link';
 import type { Outcome } from '@/lib/operations/operation';
 import { operationOf } from '@/lib/operations/registry';
+import { unloadedVolumes } from '@/lib/operations/restore-platform/unloaded';
 import type { FirstImage } from '@/lib/plan/rainbond/first-image';
 import type { RunView } from '@/lib/runs/view';
 import { KubeconfigButton } from './kubeconfig-button';
+import { UnloadedVolumes } from './unloaded-volumes';
 
 const Card = styled('section')({
   display: 'flex',
@@ -96,11 +98,13 @@ function Succeeded({
   const title = hasRainbond ? t('success.rainbond', { count, version: version ?? '' }) : t('success.title', { count });
   const file = `${view.planName}.kubeconfig`;
   const command = `kubectl --kubeconfig ${file} get nodes`;
+  const unloaded = unloadedVolumes(view.steps);
+  const incomplete = unloaded.length > 0;
   return (
-    <Card>
+    <Card data-partial={incomplete || undefined}>
       <div className="what">
         <div className="head">
-          <Glyph of={changed === 0 ? 'satisfied' : 'passed'} />
+          <Glyph of={incomplete ? 'warning' : changed === 0 ? 'satisfied' : 'passed'} />
           <h2>{changed === 0 ? t('success.unchanged') : title}</h2>
         </div>
         <p>
@@ -110,11 +114,12 @@ function Succeeded({
         </p>
         {view.kind === 'restore-platform' && (
           <p>
-            {t(view.steps.some((step) => step.skipped) ? 'success.partlyRestored' : 'success.restored', {
+            {t(incomplete || view.steps.some((step) => step.skipped) ? 'success.partlyRestored' : 'success.restored', {
               next: t(isRehearsal ? 'success.afterRehearsal' : 'success.afterRestore'),
             })}
           </p>
         )}
+        <UnloadedVolumes volumes={unloaded} />
         <dl>
           {took !== null && (
             <div title={words.duration(took)}>

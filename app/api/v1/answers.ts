@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { operationNames } from '@/lib/operations/registry';
+import { unloadedReasons } from '@/lib/operations/restore-platform/unloaded';
 import { planSchema } from '@/lib/plan/schema';
 import { reportSchema } from '@/lib/preflight/result';
 
@@ -75,13 +76,10 @@ export const runSummary = z.object({
   createdBy: z.string(),
   steps: z.number().int(),
   stepsDone: z.number().int(),
-  partial: z
-    .boolean()
-    .optional()
-    .meta({
-      description:
-        'The run continued without a failed step. A partial backup ends as `failed`, but keeps its saved parts',
-    }),
+  partial: z.boolean().optional().meta({
+    description:
+      'The run continued without a failed step. A partial backup ends as `failed`, but keeps its saved parts',
+  }),
 });
 
 export const run = runSummary.extend({
@@ -89,6 +87,10 @@ export const run = runSummary.extend({
   lastSeq: z.number().int().meta({ description: 'Number of the last log line' }),
   hasKubeconfig: z.boolean().meta({ description: 'GET /api/runs/{runId}/kubeconfig answers' }),
   interruptedBy: z.number().int().nullish().meta({ description: 'Of a backup: the run that cancelled it' }),
+  unloadedVolumes: z
+    .array(z.object({ volume: z.string(), why: z.enum(unloadedReasons) }))
+    .optional()
+    .meta({ description: 'Of a platform restore: the volumes whose data it didn’t load' }),
   failedSteps: z.array(
     z.object({
       id: z.string(),

@@ -12,6 +12,7 @@ import { readCurrentClusterView } from '@/lib/cluster/cluster-now';
 import { backupOverview } from '@/lib/operations/back-up-platform/overview';
 import { describeChangeEffect, effectOfFix } from '@/lib/operations/install/change-section';
 import { loadReview, type Review } from '@/lib/operations/install/load-review';
+import { unloadedVolumes } from '@/lib/operations/restore-platform/unloaded';
 import { schedulesOf } from '@/lib/operations/schedules/schedules';
 import { backupList } from '@/lib/operations/snapshots/backup-list';
 import { copiesOf } from '@/lib/operations/snapshots/copies/schedule';
@@ -112,8 +113,8 @@ export const readCluster = readOnlyAction('run:read', ofPlan, async ({ planId })
 });
 
 /**
- * Scripts check only `state` before they rely on a backup. Restores aren't listed, because they skip a step only at the
- * user's request.
+ * Scripts check only `state` before they rely on a backup. Restores aren't listed, because the user has requested or
+ * reviewed what they skip.
  */
 const failIfPartial = ['back-up-platform'];
 
@@ -143,6 +144,7 @@ function summaryOf({ steps, cluster: _, hosts: _hosts, phases: _phases, version:
     steps: steps.length,
     stepsDone: steps.filter(({ state }) => state === 'succeeded' || state === 'satisfied').length,
     partial,
+    ...(run.kind === 'restore-platform' && { unloadedVolumes: unloadedVolumes(steps) }),
     failedSteps: steps.flatMap(({ id, host, state, attempts, skippable = false, skipped = false }) => {
       const error = attempts.at(-1)?.error;
       return state === 'failed' && error

@@ -5,7 +5,7 @@
 block_pending() {
   local all each
   all=$(pending_claims)
-  [ -n "$all" ] || { echo 'All volumes are restored'; return 0; }
+  [ -n "$all" ] || { echo 'No volume needs to be blocked'; return 0; }
   apply_pending_policy
   for each in $all; do
     if [ "${each%/*}" = rbd-system ]; then

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { compile } from '@/lib/runbook/compile';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
 import { compilePlatformRestore } from './compile';
-import { sampleSource } from './testing/samples';
+import { sampleSource, savedClaim, savedObject } from './testing/samples';
+import { unloadedVolumes } from './unloaded';
 
 const { plan, facts } = goldenInput('rainbond-three-hosts');
 const install = compile(plan, facts, goldenBundle('rainbond-three-hosts'));
@@ -50,4 +51,31 @@ test('only a rehearsal creates its workloads without their network volumes', () 
   const index = ids.indexOf('restore-applications/node-1');
   expect(rehearsal.steps[index]).toHaveProperty('transfer.objects.rehearsal', true);
   expect(steps[index]).not.toHaveProperty('transfer.objects.rehearsal');
+});
+
+test('the result lists each volume that was not loaded once, with its reason', () => {
+  const source = structuredClone(sampleSource(plan));
+  source.objects.push(
+    savedClaim('shop/excluded'),
+    savedClaim('shop/unbound', { volumeName: undefined }),
+    savedClaim('shop/share'),
+    savedObject('PersistentVolume', 'pv-share', { spec: { nfs: { server: 'nas' } } }),
+    savedObject('PersistentVolume', 'pv-manual7', { spec: { hostPath: { path: '/srv/a' } } }),
+  );
+  source.backup.volumes.push({ namespace: 'shop', claim: 'gone', use: 'idle' });
+  source.backup.missing.push({ what: 'volume', name: 'shop/late', why: 'new', detail: '' });
+  const restore = compilePlatformRestore(plan, install, source);
+  const listed = (...failed: string[]) =>
+    unloadedVolumes(
+      restore.steps.map((each) => (failed.includes(each.action) ? { ...each, skipped: true as const } : each)),
+    ).map(({ volume, why }) => `${volume} ${why}`);
+  const planned = ['shop/excluded missing', 'shop/late missing', 'shop/share external', 'shop/gone deleted'];
+  expect(unloadedVolumes(steps)).toEqual([]);
+  expect(listed()).toEqual(planned);
+  expect(listed('restore-static-loaded')).toEqual(['shop/manual7 existing-files', ...planned]);
+  expect(listed('restore-static-loaded', 'restore-volume-data')).toEqual([
+    'shop/manual7 skipped',
+    'rbd-system/rbd-hub skipped',
+    ...planned,
+  ]);
 });

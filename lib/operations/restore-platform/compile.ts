@@ -18,8 +18,10 @@ import {
   claimIsBound,
   fileFunctions,
   mountedVolumeScripts,
+  nameOf,
   objectsPart,
   throttleSteps,
+  unlessStalled,
   volumePart,
   volumeStep,
 } from '../volumes/steps';
@@ -86,13 +88,18 @@ export function compilePlatformRestore(plan: Plan, install: Runbook, source: Sou
   then('restore-data', objects(restore, 'definitions', 'keep'));
   together([...databaseSteps(restore), ...throttleSteps([...volumeSteps(restore), ...buildFolderSteps(restore)])]);
   const pending = `${pendingFunctions()}\n${script('block-pending')}`;
-  then('restore-data', {
+  const unloaded = plannedUnloaded(restore);
+  const warnings = Object.entries(unloaded).map(
+    ([why, names]) => `echo ${quote(`Warning: not loaded (${why}): ${names}`)}`,
+  );
+  const block = stepOf('restore-data', {
     action: 'restore-block-pending',
-    act: `${pending}\nblock_pending`,
+    act: [pending, ...warnings, 'block_pending'].join('\n'),
     verify: `${pending}\nwait_for 90 'the admission policy' pending_is_blocked`,
     deadlineSeconds: { verify: 600 },
     estimateSeconds: 3,
   });
+  together([{ ...block, title: { ...block.title, values: { ...block.title.values, ...unloaded } } }]);
   if (rainbond)
     then('restore-applications', {
       action: 'restore-start-rainbond',
@@ -130,6 +137,21 @@ kubectl label deployments,statefulsets,daemonsets --all-namespaces -l ${restoreA
     phases: [...install.phases, { id: 'restore-data' }, { id: 'restore-applications' }],
     steps,
   });
+}
+
+/** The volumes that get no step, by reason and with spaces between, for `unloadedVolumes`. */
+function plannedUnloaded({ claims, backup }: Restore): Record<string, string> {
+  const lacking = backup.missing.filter(({ what, name }) => what === 'volume' && name !== '*').map(({ name }) => name);
+  const data = new Map(claims.map((claim) => [nameOf(claim), claim.data]));
+  const names = new Set([...data.keys(), ...backup.volumes.map(nameOf), ...lacking]);
+  const byReason = Map.groupBy(names, (name) => {
+    const found = data.get(name);
+    // A claim that was created or bound during the backup has data that its saved object doesn't show.
+    return lacking.includes(name) && (!found || found === 'none') ? 'missing' : (found ?? 'deleted');
+  });
+  return Object.fromEntries(
+    [...byReason].filter(([why]) => why !== 'load' && why !== 'none').map(([why, list]) => [why, list.join(' ')]),
+  );
 }
 
 const without = (removed: Step, steps: Step[]): Step[] =>
@@ -200,14 +222,15 @@ function databaseSteps({ plan, backup, host }: Restore): Step[] {
 
 function volumeSteps({ claims, host }: Restore): Step[] {
   const loaded = claims.flatMap(({ copy, ...claim }) => (copy ? [{ ...claim, copy }] : []));
-  return loaded.map(({ copy, folder, node = '', ...volume }, index) => {
+  return loaded.flatMap(({ copy, folder, node = '', ...volume }, index) => {
+    const keptMarker = `/run/slipway/kept-volume-${index + 1}`;
     const scripts = folder
       ? {
           locate: `echo ${quote(node)}`,
-          script: `${fileFunctions()}\n${script('static-folder', { static_folder: folder })}`,
+          script: `${fileFunctions()}\n${unlessStalled(script('static-folder', { static_folder: folder, kept_marker: keptMarker }), [quote(folder)])}`,
         }
       : mountedVolumeScripts('load_folder "$volume0"', volume, { node });
-    return volumeStep(volume, index, {
+    const load = volumeStep(volume, index, {
       ...{ action: 'restore-volume-data', host, phase: 'restore-data', needs: [], observe: 'exit 1', skippable: true },
       // Wait explicitly for a static volume's claim to bind, because no helper pod does.
       act: folder
@@ -217,6 +240,20 @@ function volumeSteps({ claims, host }: Restore): Step[] {
       verify: `${claimIsBound(volume)}\n${clearPending(volume)}`,
       estimateSeconds: 10 + secondsFor(copy.bytes),
     });
+    if (!folder) return [load];
+    // Only the host knows whether the folder had files. A failure of this step puts the volume into the run's result.
+    const check = `[ ! -e ${keptMarker} ] || { echo ${quote(`${folder} already contained files, so the backup was not loaded`)} >&2; exit 1; }`;
+    const common = { host: node, phase: 'restore-data', needs: [load.id], observe: 'exit 1', estimateSeconds: 1 };
+    return [
+      load,
+      volumeStep(volume, index, {
+        ...common,
+        action: 'restore-static-loaded',
+        optional: true,
+        act: check,
+        verify: check,
+      }),
+    ];
   });
 }
 
