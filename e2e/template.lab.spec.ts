@@ -2,6 +2,7 @@ import { expect, test } from '@playwright/test';
 import { templateCluster } from './template/cluster';
 import { testHostFailures } from './template/host-failures';
 import { kubectl, waitUntilWhole } from './template/hosts';
+import { testQuietDatabase } from './template/quiet-database';
 import { testStorage } from './template/storage';
 import { testTenVolumes } from './template/ten-volumes';
 import { testTotalLoss } from './template/total-loss';
@@ -36,5 +37,6 @@ test('each application stores its data on a volume with a replica on every host'
 testUpgrade(cluster);
 testHostFailures(cluster);
 testStorage(cluster);
+testQuietDatabase(cluster);
 testTenVolumes(cluster);
 testTotalLoss(cluster);
