@@ -104,5 +104,13 @@ export function sampleClusterView(situation: Situation = {}): ClusterView {
   const unreached = (blind ? plan.hosts.map(({ name }) => name) : off).map((host) => ({
     ...{ host, code: 'timeout', values: {} },
   }));
-  return { planId: 'p', ...viewOf({ plan, readings }), unreached, applications: situation.applications, events: [] };
+  const claims = lost.includes('objects') ? undefined : { toBackUp: 0, terminating: [] };
+  return {
+    planId: 'p',
+    ...viewOf({ plan, readings }),
+    unreached,
+    claims,
+    applications: situation.applications,
+    events: [],
+  };
 }
