@@ -14,7 +14,7 @@ export function claimProblems({ claims }: ClusterView): Findings {
       kind,
       severity: 'critical',
       values,
-      action: { name: 'keep-claim', href: '/manual/operate/restore-volume' },
+      action: { name: 'keep-claim', href: '/manual/operate/restore-volume#terminating-claims' },
       // When a component is deleted, its claim may be deleted just before its pods.
       holdSeconds: 60,
     }),
