@@ -244,7 +244,8 @@ export const scenarios: Scenario[] = [
     paths: [
       'e2e/recovery/**',
       'lib/recovery/**',
-      'lib/transfers/{transfer-step,backup-parts}.ts',
+      'lib/s3/**',
+      'lib/transfers/*.ts',
       ...operation('{back-up,restore}-platform', 'restore-volume', 'finish-volume-restore', 'volumes'),
     ],
   },

@@ -38,7 +38,8 @@ const mayImport: [files: RegExp, rooms: string[]][] = [
   [/^lib\/hosts\//, ['plan', 'store']],
   [/^lib\/auth\//, ['store', 'i18n']],
   [/^lib\/backups\//, ['store', 'runs']],
-  [/^lib\/recovery\//, ['plan', 'runbook', 'artifacts', 'hosts', 'store', 'auth/action-failure']],
+  [/^lib\/s3\//, ['plan', 'artifacts']],
+  [/^lib\/recovery\//, ['s3', 'plan', 'runbook', 'artifacts', 'hosts', 'store', 'auth/action-failure']],
   [/^lib\/preflight\//, ['plan', 'modules', 'hosts', 'artifacts', 'runbook', 'store', 'kubernetes', 'runs']],
   // The engine reaches clusters and backups only through the ports of `Engine`. It stores a certificate's expiry and
   // the state that a watch reports, without acting on either.
@@ -93,6 +94,7 @@ const mayImport: [files: RegExp, rooms: string[]][] = [
       ],
       'backups/schedule',
       'recovery',
+      's3',
       'transfers',
     ],
   ],

@@ -3,12 +3,15 @@ import { PassThrough, type Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { z } from 'zod';
 import type { Plan } from '@/lib/plan/schema';
+import { proxyFor } from '@/lib/s3/route';
 import { credentialSecret } from '@/lib/store/credentials';
+import { resolveSourceCredentials } from '@/lib/store/open-sources';
 import { BackupFailure, isFailure } from './failure';
 import { removeStaleLocks, whenUnlocked } from './locks';
 import type { SavedPart } from './manifest';
 import { resticProgram } from './program';
 import { type Access, runRestic, withRestic } from './restic';
+import { trustedCas } from './storage/s3';
 import { withStorage } from './storage/with-storage';
 import { locationOf, type Target } from './target';
 import { volumesAccess } from './volumes/access';
@@ -25,7 +28,7 @@ export class Repository {
     this.location = locationOf(access.target);
   }
 
-  /** @param source where restic comes from if Slipway doesn't have it yet */
+  /** @param source the plan's proxy, and where restic comes from if Slipway doesn't have it yet */
   static async open(
     target: Target,
     key: string,
@@ -33,7 +36,16 @@ export class Repository {
     options: Pick<Access, 'patient' | 'signal' | 'readOnly' | 'log'>,
   ): Promise<Repository> {
     const secret = await secretOf(target);
-    return new Repository({ program: await resticProgram(source, options.signal), target, key, secret, ...options });
+    const proxy =
+      target.kind === 's3' ? await proxyFor(target, await resolveSourceCredentials(source), trustedCas(target)) : '';
+    return new Repository({
+      program: await resticProgram(source, options.signal),
+      target,
+      key,
+      secret,
+      proxy,
+      ...options,
+    });
   }
 
   /** The repository that hosts back up folders to. It is treated as empty until the first folder backup creates it. */
@@ -71,7 +83,8 @@ export class Repository {
     tags: string[],
     produce: (write: (chunk: Buffer) => Promise<void>) => Promise<void>,
   ): Promise<SavedPart> {
-    const named = ['--stdin', '--stdin-filename', part, '--host', 'slipway', '--tag', tags.join(',')];
+    // `--force` uses no parent snapshot, whose damage would fail this backup too.
+    const named = ['--force', '--stdin', '--stdin-filename', part, '--host', 'slipway', '--tag', tags.join(',')];
     const backUp = () =>
       withRestic(this.access, ['backup', '--json', '--quiet', ...named], async (pipes) => {
         const summary = text(pipes.stdout);

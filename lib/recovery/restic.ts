@@ -6,6 +6,7 @@ import type { Duplex, Readable, Writable } from 'node:stream';
 import { text as readText } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HopTarget } from '@/lib/hosts/target';
+import { environmentProxy } from '@/lib/s3/route';
 import { certificatesPem } from '@/lib/text/pem';
 import { BackupFailure, resticFailure } from './failure';
 import { resticFolder } from './program';
@@ -19,6 +20,8 @@ export type Access = {
   key: string;
   /** The target's credential; null for a folder target. */
   secret: HopTarget['secret'] | null;
+  /** The proxy for an S3 target, or '' for none. Defaults to the environment's. */
+  proxy?: string;
   /** Wait for locks and retry through short outages, for background work. Interactive requests fail immediately. */
   patient: boolean;
   signal?: AbortSignal;
@@ -35,7 +38,9 @@ const longestPauseSeconds = 20;
 const pageDeadlineMs = 120_000;
 
 const onlyReads = ([verb = '', ...options]: string[]) =>
-  ['cat', 'check', 'dump', 'snapshots'].includes(verb) && options.includes('--no-lock');
+  (['cat', 'check', 'dump', 'list', 'snapshots'].includes(verb) ||
+    (verb === 'forget' && options.includes('--dry-run'))) &&
+  options.includes('--no-lock');
 
 /** Returns what restic prints. @throws BackupFailure */
 export const runRestic = (access: Access, command: string[], input = ''): Promise<string> =>
@@ -145,13 +150,14 @@ async function optionsOf({ target }: Access): Promise<string[]> {
  * Passes only selected variables: Slipway's environment may contain the master key, or AWS variables that would
  * override the target's.
  */
-function environmentOf({ target, key, secret }: Access): NodeJS.ProcessEnv {
-  const passed = Object.entries(process.env).filter(([name]) =>
-    /^(PATH|TMPDIR|SSL_CERT_(FILE|DIR)|(https?|no)_proxy)$/i.test(name),
-  );
+function environmentOf({ target, key, secret, proxy }: Access): NodeJS.ProcessEnv {
+  const proxyUrl = target.kind === 's3' ? (proxy ?? environmentProxy(target)) : '';
+  const passed = Object.entries(process.env).filter(([name]) => /^(PATH|TMPDIR|SSL_CERT_(FILE|DIR))$/.test(name));
   return {
     ...(Object.fromEntries(passed) as NodeJS.ProcessEnv),
     RESTIC_PASSWORD: key,
+    HTTP_PROXY: proxyUrl,
+    HTTPS_PROXY: proxyUrl,
     ...(target.kind === 's3' &&
       secret?.kind === 'password' && { AWS_ACCESS_KEY_ID: target.accessKey, AWS_SECRET_ACCESS_KEY: secret.password }),
   };

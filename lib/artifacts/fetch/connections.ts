@@ -33,21 +33,26 @@ export const defaultTiming: Timing = {
 /** Dispatchers by connection settings, so that requests share connections. Idle ones don't keep the process alive. */
 const open = new Map<string, Dispatcher>();
 
-export function dispatcherFor(sources: SourcesWithPasswords, { connect, silence }: Timing): Dispatcher {
+/** The proxies for a plan's downloads, with their passwords; '' for none. */
+export function proxiesOf(sources: SourcesWithPasswords): Record<'httpProxy' | 'httpsProxy' | 'noProxy', string> {
   const { http, https, bypass } = sources.proxy ?? {
     http: environment('http_proxy') || environment('all_proxy'),
     https: environment('https_proxy') || environment('all_proxy'),
     bypass: environment('no_proxy'),
   };
-  const [httpProxy, httpsProxy] = [http, https].map((proxy) => withLogin(proxy, sources));
-  const key = JSON.stringify([sources.ca, httpProxy, httpsProxy, bypass, connect, silence]);
+  return { httpProxy: withLogin(http, sources), httpsProxy: withLogin(https, sources), noProxy: bypass };
+}
+
+export function dispatcherFor(sources: SourcesWithPasswords, { connect, silence }: Timing): Dispatcher {
+  const proxies = proxiesOf(sources);
+  const key = JSON.stringify([sources.ca, proxies, connect, silence]);
   const known = open.get(key);
   if (known) return known;
   const tls = { ...trusting(sources.ca), timeout: connect * 1000 };
   const dispatcher = new EnvHttpProxyAgent({
     ...{ connect: tls, requestTls: tls, proxyTls: tls, allowH2: false },
     // '' disables the proxy; with undefined, undici would read the environment.
-    ...{ httpProxy, httpsProxy, noProxy: bypass },
+    ...proxies,
     // A request's own timeout doesn't cover the CONNECT to a proxy.
     ...{
       clientFactory: (origin: URL, options: object) => new Pool(origin, { ...options, headersTimeout: silence * 1000 }),

@@ -18,5 +18,7 @@ type Range = { start: number; length: number };
 /** restic names its files by their SHA-256. Other names are unfinished uploads. */
 export const isResticName = (name: string): boolean => /^[0-9a-f]{64}$/.test(name);
 
+export const packFile = (id: string): string => `data/${id.slice(0, 2)}/${id}`;
+
 export const namesIn = async (storage: Storage, folder: string): Promise<string[]> =>
   (await storage.list(folder)).map(({ name }) => name).filter(isResticName);

@@ -47,9 +47,9 @@ export async function withStorage<T>(access: Access, use: (storage: Storage) => 
   }
 }
 
-function open({ target, secret }: Access, signal: AbortSignal): Storage {
+function open({ target, secret, proxy }: Access, signal: AbortSignal): Storage {
   if (target.kind === 'folder') return folderStorage(target.path);
   if (target.kind === 'sftp' && secret) return sftpStorage(target, secret, signal);
-  if (target.kind === 's3' && secret?.kind === 'password') return s3Storage(target, secret.password, signal);
+  if (target.kind === 's3' && secret?.kind === 'password') return s3Storage(target, secret.password, signal, proxy);
   throw new BackupFailure('backup-credential', locationOf(target));
 }
