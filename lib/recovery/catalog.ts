@@ -12,8 +12,9 @@ import type { Repository, ResticSnapshot } from './repository';
 import { releasePruneSpace, reservePruneSpace } from './reserve';
 import { namesIn } from './storage/storage';
 import { withStorage } from './storage/with-storage';
+import { PendingUploads } from './volumes/pending-uploads';
 
-const backupTag = (id: string) => `backup:${id}`;
+export const backupTag = (id: string): string => `backup:${id}`;
 const backupOf = ({ tags }: ResticSnapshot) => tags.find((tag) => tag.startsWith('backup:'))?.slice('backup:'.length);
 const isManifest = ({ tags }: ResticSnapshot) => tags.includes(manifestTag);
 
@@ -47,7 +48,9 @@ export async function listBackups(repository: Repository, known: Manifest[] = []
   const read = (snapshot: string) =>
     repository.readJson(snapshot, manifestPart).then(
       (found) => manifestSchema.safeParse(found).data,
-      (error: unknown) => (isFailure(error, 'backup-damaged') ? undefined : Promise.reject(error)),
+      // `restic repair snapshots` truncates a damaged manifest.
+      (error: unknown) =>
+        isFailure(error, 'backup-damaged') || error instanceof SyntaxError ? undefined : Promise.reject(error),
     );
   const work = async () => {
     for (let next = left.shift(); next; next = left.shift()) {
@@ -115,7 +118,8 @@ export function unneededSnapshots({ backups, broken, snapshots }: Listing, { ids
 }
 
 /**
- * Deletes backups from both repositories and frees their space. Safe to repeat.
+ * Deletes backups from both repositories and frees their space. Safe to repeat. With `leftoversOf`, the volumes' space is freed only once no
+ * upload can be resumed.
  *
  * @param onRemaining gets the remaining backups before the slow part begins
  */
@@ -129,7 +133,9 @@ export async function deleteBackups(
   const stored = await withStorage(repository.access, (storage) => namesIn(storage, 'snapshots'));
   const allListed = stored.every((name) => listing.snapshots.main.some(({ id }) => id === name));
   const { main, volumes } = unneededSnapshots(listing, allListed ? deletion : { ids: deletion.ids });
-  if (main.length + volumes.length + deletion.ids.length === 0) return;
+  const pending = new PendingUploads(repository.volumes.access);
+  const uploads = await pending.state();
+  if (main.length + volumes.length + deletion.ids.length === 0 && uploads !== 'expired') return;
   const prune = (each: Repository) =>
     each.prune().catch(async (error: unknown) => {
       if (!isFailure(error, 'backup-full')) throw error;
@@ -139,9 +145,11 @@ export async function deleteBackups(
   // Manifests first: an interruption must not leave one without its parts.
   await repository.forget(main.filter(isManifest));
   await onRemaining(listing.backups.filter(({ id }) => !deletion.ids.includes(id)));
-  // Always prune, because an interrupted transfer leaves data that belongs to no snapshot.
   await repository.volumes.forget(volumes);
-  await prune(repository.volumes);
+  if (uploads !== 'resumable' || deletion.leftoversOf === undefined) {
+    await prune(repository.volumes);
+    await pending.clear();
+  }
   // Forget these snapshots last, so that the next backup can detect an interrupted deletion.
   await repository.forget(main.filter((each) => !isManifest(each)));
   await prune(repository);

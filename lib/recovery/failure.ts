@@ -68,7 +68,7 @@ const signs: [BackupFailureCode, RegExp][] = [
   ],
   [
     'backup-damaged',
-    /ciphertext verification|contains errors|invalid data|damaged|not found in|no matching ID|does not exist|no such file|too short|unexpected EOF/i,
+    /ciphertext verification|contains errors|invalid data|damaged|not found in|no matching ID|does not exist|no such file|missing from the repository|does not match real size|too short|unexpected EOF/i,
   ],
 ];
 

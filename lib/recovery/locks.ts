@@ -1,9 +1,8 @@
-import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isFailure } from './failure';
-import { resticFolder } from './program';
+import { recordsFolder } from './records-folder';
 import { type Access, runRestic } from './restic';
 import { namesIn } from './storage/storage';
 import { withStorage } from './storage/with-storage';
@@ -73,8 +72,7 @@ export class HostLocks {
   readonly #held = new Set<string>();
 
   constructor(private readonly access: Access) {
-    const repository = createHash('sha256').update(locationOf(access.target)).digest('hex');
-    this.#folder = path.join(/* turbopackIgnore: true */ resticFolder(), 'locks', repository);
+    this.#folder = recordsFolder('locks', access.target);
   }
 
   #record(name: string): string {

@@ -14,6 +14,7 @@ import {
 } from './settings';
 import { locationOf, type Target } from './target';
 import { runUsingTarget } from './target-users';
+import { PendingUploads } from './volumes/pending-uploads';
 
 /** @throws BackupFailure `backup-no-target` */
 export async function repositoryOf(
@@ -63,8 +64,9 @@ export async function checkBackups(planId: string, subset?: string): Promise<Bac
   const lastCheck = { at: Date.now(), problem };
   const now = await backupSettings(planId);
   const sameTarget = before?.target && now?.target && locationOf(before.target) === locationOf(now.target);
-  // An outage must not clear damage that an earlier check found.
-  const stillDamaged = problem && problem.code !== 'backup-damaged' && isDamaged(now);
+  // An outage must not clear known damage, nor may a check clear what a run has found meanwhile.
+  const stillDamaged =
+    isDamaged(now) && (problem ? problem.code !== 'backup-damaged' : now?.lastCheck?.at !== before?.lastCheck?.at);
   if (sameTarget && !stillDamaged) await changeBackupSettings(planId, { lastCheck });
   return lastCheck;
 }
@@ -103,4 +105,15 @@ async function verify(planId: string, subset = '1/1'): Promise<void> {
         .map(({ id, at }) => `${new Date(at).toISOString()} is ${present.includes(id) ? 'incomplete' : 'missing'}`)
         .join(', '),
     );
+}
+
+/** Damage that a run finds raises the alert and stops retention, as after a check. A full target is pruned by the next backup. */
+export async function recordFailure(
+  planId: string,
+  { volumes }: Repository,
+  { code, values }: BackupFailure,
+): Promise<void> {
+  if (code === 'backup-full') await new PendingUploads(volumes.access).expire();
+  if (code === 'backup-damaged')
+    await changeBackupSettings(planId, { lastCheck: { at: Date.now(), problem: { code, values } } });
 }

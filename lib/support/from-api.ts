@@ -1,8 +1,8 @@
 import type { V1Pod } from '@kubernetes/client-node';
+import { forEachWithConcurrency } from '@/lib/concurrency';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { redacted } from '@/lib/runs/redact';
 import { type Collection, fileName, json } from './collection';
-import { forEachWithConcurrency } from './from-hosts';
 import { secretName } from './scrubber';
 import { isSystemNamespace, isSystemPod } from './system-pods';
 

@@ -1,3 +1,4 @@
+import { forEachWithConcurrency } from '@/lib/concurrency';
 import { connect } from '@/lib/hosts/connect';
 import type { HostConnection } from '@/lib/hosts/connection';
 import { HostError } from '@/lib/hosts/error';
@@ -87,18 +88,4 @@ async function keepOutput(
     const printed = Buffer.byteLength(error.stdout) < fileBytes - 4 ? error.stdout : fromLineStart(error.stdout);
     collection.add(path, printed.slice(0, printed.lastIndexOf('\n') + 1));
   }
-}
-
-/** Processes the items in order, with at most `atOnce` running concurrently. */
-export async function forEachWithConcurrency<T>(
-  items: T[],
-  atOnce: number,
-  work: (item: T) => Promise<void>,
-): Promise<void> {
-  const waiting = items.values();
-  await Promise.all(
-    Array.from({ length: atOnce }, async () => {
-      for (const item of waiting) await work(item);
-    }),
-  );
 }

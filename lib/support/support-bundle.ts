@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { clusterOf } from '@/lib/cluster/cluster-of-plan';
 import { loadInstalledState } from '@/lib/cluster/installed';
+import { forEachWithConcurrency } from '@/lib/concurrency';
 import { targetOf } from '@/lib/hosts/target-of';
 import { isReachedBySsh } from '@/lib/plan/hosts/ssh-hosts';
 import { getPlan } from '@/lib/store/plans';
@@ -8,7 +9,7 @@ import { slipwayVersion } from '@/lib/version';
 import { type Archive, createRedactedArchive } from './archive';
 import { Collection, fileName } from './collection';
 import { collectApi } from './from-api';
-import { collectHost, forEachWithConcurrency } from './from-hosts';
+import { collectHost } from './from-hosts';
 import { collectRecords } from './from-slipway';
 import { commandsFor } from './host-commands';
 import { knownSecrets } from './known-secrets';

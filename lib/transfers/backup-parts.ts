@@ -3,10 +3,13 @@ import { deleteBackups, type Listing, listBackups, tagsOf, writeManifest } from 
 import { BackupFailure, isFailure } from '@/lib/recovery/failure';
 import { planPart, type SavedPart, savedPartSchema, withMissingParts } from '@/lib/recovery/manifest';
 import { exportPlanFile } from '@/lib/recovery/plan-file';
+import { recordFailure } from '@/lib/recovery/plan-repository';
 import type { Repository } from '@/lib/recovery/repository';
 import { reservePruneSpace } from '@/lib/recovery/reserve';
 import { expiredBackups } from '@/lib/recovery/retention';
 import { type BackupSettings, backupSettings, changeBackupSettings, isDamaged } from '@/lib/recovery/settings';
+import { verifySuccessors } from '@/lib/recovery/verify-successors';
+import { PendingUploads } from '@/lib/recovery/volumes/pending-uploads';
 import { clusterCaOutput, snapshotParts, type Transfer } from '@/lib/runbook/transfer';
 import { fenced } from '@/lib/runs/fence';
 import type { StepContext } from '@/lib/runs/step-context';
@@ -63,8 +66,13 @@ async function applyRetention(
   if (isDamaged(await backupSettings(planId)))
     return context.say('the last check found damage, so no older backup is deleted');
   const current = { id: held.runId, planId, api: { ca: caOf(context) } };
-  const ids = expiredBackups(listing.backups, current, keep).map(({ id }) => id);
+  const expired = expiredBackups(listing.backups, current, keep);
+  const ids = expired.map(({ id }) => id);
   try {
+    if (expired.length > 0) {
+      await context.say('verifying the backups that replace the expired ones');
+      await verifySuccessors(repository, listing, expired);
+    }
     await deleteBackups(repository, listing, { ids, leftoversOf: planId }, async (catalog) => {
       await changeBackupSettings(planId, { catalog });
       await context.say(`pruning unused data; expired backups: ${ids.length}`);
@@ -72,6 +80,7 @@ async function applyRetention(
     await reservePruneSpace(repository);
   } catch (error) {
     if (!isFailure(error)) throw error;
+    await recordFailure(planId, repository, error);
     await context.say(`warning: retention did not finish: ${error.message}`);
   }
 }
@@ -143,6 +152,7 @@ export async function commitBackup(
   );
   if (!listing.backups.some(({ id }) => id === manifest.id))
     throw new BackupFailure('backup-damaged', location, 'manifest.json');
+  await new PendingUploads(repository.volumes.access).keepOnly(names.filter((name) => !manifest.parts[name]));
   await changeBackupSettings(planId, { catalog: listing.backups, planName: manifest.planName });
   await context.say(
     `the backup is ${missing.length > 0 ? 'partial' : 'complete'}: ${parts.length} parts in ${location}`,

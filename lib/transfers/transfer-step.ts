@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { isFailure } from '@/lib/recovery/failure';
 import { withoutNetworkVolumes } from '@/lib/recovery/network-volumes';
 import { objectsOfStage, type SavedObject } from '@/lib/recovery/objects';
-import { repositoryOf } from '@/lib/recovery/plan-repository';
+import { recordFailure, repositoryOf } from '@/lib/recovery/plan-repository';
 import type { Repository } from '@/lib/recovery/repository';
 import { backupSettings } from '@/lib/recovery/settings';
 import { unlessTargetStalls } from '@/lib/recovery/stalled-target';
@@ -22,7 +22,7 @@ type Stream = Extract<Transfer, { script: string }>;
 const locateDeadlineMs = 20 * 60_000;
 const progressMs = 30_000;
 
-/** Moves the step's data between a host and the plan's backup repository. It starts over after an interruption. */
+/** Moves the step's data between a host and the plan's backup repository. Safe to repeat after an interruption. */
 export async function transferStep(context: StepContext): Promise<void> {
   const { transfer } = context.step;
   if (!transfer) return;
@@ -43,17 +43,26 @@ async function withTarget(context: StepContext, transfer: Exclude<Transfer, { ki
     signal: context.signal,
     log: (text) => context.say(text),
   });
-  if (transfer.kind === 'begin') return await beginBackup(context, repository, transfer);
-  if (transfer.kind === 'commit') return await commitBackup(context, repository, settings, transfer);
-  if (transfer.kind === 'save-claims') return await transferClaims(context, repository, transfer);
-  if (transfer.kind === 'load-folder')
-    return await onHost(context, transfer, (_run, place) => loadFolder(context, repository, { ...transfer, ...place }));
-  if (transfer.kind === 'save-folders')
-    return await onHost(context, transfer, async (_run, place) => {
-      const saved = await saveFolders(context, repository, { ...place, parts: transfer.parts });
-      for (const [part, each] of Object.entries(saved)) await recordPart(context, part, each);
-    });
-  await onHost(context, transfer, (run) => stream(context, repository, transfer, run));
+  try {
+    if (transfer.kind === 'begin') return await beginBackup(context, repository, transfer);
+    if (transfer.kind === 'commit') return await commitBackup(context, repository, settings, transfer);
+    if (transfer.kind === 'save-claims') return await transferClaims(context, repository, transfer);
+    if (transfer.kind === 'load-folder')
+      return await onHost(context, transfer, (_run, place) =>
+        loadFolder(context, repository, { ...transfer, ...place }),
+      );
+    if (transfer.kind === 'save-folders')
+      return await onHost(context, transfer, async (_run, place) => {
+        const saved = await saveFolders(context, repository, { ...place, parts: transfer.parts });
+        for (const [part, each] of Object.entries(saved)) await recordPart(context, part, each);
+      });
+    await onHost(context, transfer, (run) => stream(context, repository, transfer, run));
+  } catch (error) {
+    // While saving, a share that was unmounted also looks like damage.
+    if (isFailure(error) && (error.code === 'backup-full' || transfer.kind.startsWith('load')))
+      await recordFailure(context.drive.planId, repository, error);
+    throw error;
+  }
 }
 
 /** Runs the transfer's script. @throws StepFailure */

@@ -56,7 +56,7 @@ export const platformBackupOperations: Operation[] = [
   operation(
     'PUT /plans/{planId}/backups/checks',
     'scheduleBackupChecks',
-    'Sets when the backups at the target are verified, reading a quarter of the data each time; null turns it off.',
+    'Sets when the backups at the target are verified, reading a share of the data each time; null turns it off.',
     platformBackups.scheduleBackupChecks,
     nothing,
   ),

@@ -11,6 +11,7 @@ import { db } from '@/lib/store/db';
 import { PlanSchedule } from '../schedules/plan-schedule';
 import { snapshotSchedule } from '../snapshots/form';
 import { startScheduledOperation } from '../start-scheduled-operation';
+import { dueSubset } from './due-subset';
 import { backupQueue } from './retention';
 
 export const backupSchedule = new PlanSchedule({
@@ -26,14 +27,6 @@ export const backupSchedule = new PlanSchedule({
 
 export const checkSettings = snapshotSchedule.omit({ keep: true });
 
-const subsets = 4;
-
-/** Selects the data subset to verify. Consecutive checks rotate through the subsets to cover all data. */
-function dueSubset(every: string): string {
-  const period = Math.floor(Date.now() / ((every === 'day' ? 1 : 7) * 86_400_000));
-  return `${(period % subsets) + 1}/${subsets}`;
-}
-
 export const checkSchedule = new PlanSchedule({
   name: 'backup-checks',
   settings: checkSettings,
@@ -46,7 +39,8 @@ export const checkSchedule = new PlanSchedule({
     // A check would compete with a running backup for bandwidth.
     const backup = !hurried && (await runUsingTarget(locationOf(target), ['back-up-platform']));
     if (backup) throw new ActionFailure('backup-busy', backup);
-    const { problem } = await checkBackups(planId, hurried ? undefined : dueSubset(settings.every));
+    const subset = dueSubset(settings.every, (await backupSchedule.read(planId))?.settings, Date.now());
+    const { problem } = await checkBackups(planId, hurried ? undefined : subset);
     if (problem && problem.code !== 'backup-damaged') throw new ActionFailure(problem.code, problem.values);
   },
 });
@@ -59,13 +53,13 @@ export async function markScheduleDecided(planId: string): Promise<boolean> {
   return (await db().backupSettings.updateMany({ where, data: { scheduleDecided: true } })).count > 0;
 }
 
-/** Schedules daily backups and weekly integrity checks, unless the plan already has those schedules. */
+/** Schedules daily backups and integrity checks, unless the plan already has those schedules. */
 export async function startDefaultSchedules(planId: string, user: { id: string }): Promise<void> {
   await markScheduleDecided(planId);
   if (!(await backupSchedule.read(planId)))
     await backupSchedule.save(planId, { every: 'day', weekday: 0, hour: 2, zone: zone(), keep: 7 }, user);
   if (!(await checkSchedule.read(planId)))
-    await checkSchedule.save(planId, { every: 'week', weekday: 0, hour: 5, zone: zone() }, user);
+    await checkSchedule.save(planId, { every: 'day', weekday: 0, hour: 5, zone: zone() }, user);
 }
 
 /**

@@ -7,7 +7,7 @@ import {
 } from 'node:http2';
 import type { Duplex } from 'node:stream';
 import type { HostLocks } from '../locks';
-import { isResticName, type Storage } from '../storage/storage';
+import { isResticName, packFile, type Storage } from '../storage/storage';
 
 const mib = 2 ** 20;
 /** Packs have about 16 MiB, but the listing of a folder with millions of files is one blob. */
@@ -74,7 +74,7 @@ export class Endpoint {
     const [matched, type, name] = route.exec(headers[':path'] ?? '') ?? [];
     if (!matched) return { status: 404 };
     if (type && !name) return method === 'GET' && type !== 'data' ? this.#list(type) : { status: 403 };
-    const file = type === 'data' ? `data/${name?.slice(0, 2)}/${name}` : matched.slice(1);
+    const file = type === 'data' && name ? packFile(name) : matched.slice(1);
     if (type === 'keys' && name !== keyFile) return { status: 403 };
     if (method === 'GET') return this.#read(file, headers.range);
     if (method === 'HEAD') {

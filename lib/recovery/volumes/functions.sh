@@ -4,14 +4,16 @@
 # shellcheck disable=SC2154
 . lib/recovery/volumes/stall.sh
 . lib/recovery/volumes/folder.sh
+. lib/recovery/volumes/limits.sh
 
 tell_slipway() { { flock 9 && echo "$*" >&9; } 9<> "$transfer_work/control"; } # WORD…
 
 # restic's rclone backend speaks HTTP/2 over the standard input and output of any program. This one only keeps both pipes open for relay.sh.
 # Without the feature flag, a new device number, such as a clone's, would change every folder's listing.
+# save_folder sets `method`.
 host_restic() { # ARGUMENT…
   local status=0
-  RESTIC_FEATURES=device-id-for-hardlinks TMPDIR=$transfer_home/tmp "$transfer_program" --repo rclone:slipway \
+  RESTIC_FEATURES=device-id-for-hardlinks TMPDIR=$transfer_home/tmp run_limited "${method:-}" "$transfer_program" --repo rclone:slipway \
     -o "rclone.program=bash $transfer_work/connect" -o rclone.timeout=48h -o rclone.connections=3 \
     --password-file "$transfer_work/password" --cache-dir "$transfer_home/cache" --cleanup-cache "$@" < /dev/null || status=$?
   [ "$status" != 11 ] || tell_slipway locked
@@ -91,8 +93,19 @@ load_folder() ( # FOLDER [merge]
   sync -f "$folder" 2> /dev/null || sync
 )
 
+# Slipway reads the data at the target, so the host only tests that it can list the files.
 check_saved_folder() {
-  host_restic dump --no-lock --no-cache "$transfer_snapshot" / > /dev/null && echo 'All files in the backup are readable'
+  local reply=$transfer_work/reply
+  rm -f "$reply"
+  tell_slipway verify
+  until [ -s "$reply" ]; do sleep 0.2; done
+  if [ "$(< "$reply")" = intact ]; then
+    host_restic restore --no-lock --dry-run --quiet --target "$transfer_work/dry-run" "$transfer_snapshot" || return
+  else
+    echo 'The repository may be damaged. Reading each file to find out whether this backup is affected' >&2
+    host_restic dump --no-lock --no-cache "$transfer_snapshot" / > /dev/null || return
+  fi
+  echo 'All files in the backup are readable'
 }
 
 export -f mount_source stall_marker stall_seconds report_stall require_storage

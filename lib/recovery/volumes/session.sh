@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs a folder transfer's script, and ends it when Slipway is gone. Standard input has the repository's password, then heartbeats.
+# Runs a folder transfer's script, and ends it when Slipway is gone. Standard input has the repository's password, then heartbeats and replies.
 # Standard output has messages for session.ts; the script's own output goes to standard error.
 : "${transfer_home?folder for the cache}"
 : "${transfer_program?restic}"
@@ -33,7 +33,7 @@ set +m
 trap '' PIPE
 trap 'kill -- "-$job"' TERM HUP
 {
-  while read -r -t 120 _; do :; done
+  while read -r -t 120 reply; do [ -z "$reply" ] || echo "$reply" > "$transfer_work/reply" || break; done
   kill -- "-$job"
 } <&4 &> /dev/null 3>&- &
 watchdog=$!

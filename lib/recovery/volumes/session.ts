@@ -16,7 +16,7 @@ export type Session = {
   endpoint: Endpoint;
   /** Aborting ends the session with the abort reason. */
   stop: AbortController;
-  onMessage: (words: string[]) => void;
+  onMessage: (words: string[], reply: (word: string) => void) => void;
   /** Reports bytes transferred in either direction. */
   onBytes?: (bytes: number) => void;
 };
@@ -39,7 +39,7 @@ export async function runSession(session: Session): Promise<HostShellResult> {
     unfinished = (lines.pop() ?? '').slice(0, longestMessage);
     for (const line of lines) {
       const [, pid] = /^connect (\d+)$/.exec(line) ?? [];
-      if (!pid) onMessage(line.split(' '));
+      if (!pid) onMessage(line.split(' '), (word) => stdin.write(`${word}\n`));
       else if (++connections > mostConnections) stop.abort(new Error('the host started too many restic processes'));
       else
         relay(session, pid).then(

@@ -1,15 +1,18 @@
 import { once } from 'node:events';
 import type { Plan } from '@/lib/plan/schema';
-import { BackupFailure } from '../failure';
+import { BackupFailure, isFailure } from '../failure';
 import { HostLocks, whenUnlocked } from '../locks';
 import { type SavedPart, savedPartSchema } from '../manifest';
 import type { Access } from '../restic';
 import { withStorage } from '../storage/with-storage';
 import { locationOf } from '../target';
+import { verifySnapshots } from '../verify-snapshots';
 import { createVolumesRepository, findHostKey, hostPassword, volumesAccess } from './access';
 import { installResticOnHost } from './deliver';
 import { Endpoint } from './endpoint';
 import type { HostShellResult } from './host';
+import { PendingUploads } from './pending-uploads';
+import { resumableStorage } from './resumable-storage';
 import { runSession, type Session } from './session';
 
 export type FolderTransfer = Pick<Session, 'shell' | 'onBytes'> & {
@@ -52,7 +55,12 @@ function saveOnce(transfer: FolderTransfer, { parts, tags }: Save, volumes: Acce
     for (const [part, parent] of Object.entries(parts))
       parents.push(`${part}=${parent && (await storage.size(`snapshots/${parent}`)) ? parent : ''}`);
     const locks = new HostLocks(volumes);
-    const endpoint = new Endpoint({ storage, keyFile, locks, onFailure: (error) => stop.abort(error) });
+    const endpoint = new Endpoint({
+      storage: resumableStorage(volumes, storage, Object.keys(parts)),
+      keyFile,
+      locks,
+      onFailure: (error) => stop.abort(error),
+    });
     const reported: SaveEnd['saved'] = {};
     let saved: SaveEnd['saved'] = {};
     let locked = false;
@@ -80,6 +88,7 @@ function saveOnce(transfer: FolderTransfer, { parts, tags }: Save, volumes: Acce
       if (end.exitCode !== 0) return { ...end, saved };
       const missing = Object.keys(parts).filter((part) => !reported[part]);
       if (missing.length > 0) throw new BackupFailure('backup-incomplete', location, missing.join(', '));
+      await new PendingUploads(volumes).markIndexed(Object.keys(parts));
       saved = reported;
       return { ...end, saved };
     } catch (error) {
@@ -112,7 +121,7 @@ async function cleanUp(volumes: Access, endpoint: Endpoint, locks: HostLocks, ke
 
 /** Narrower than the patterns in failure.ts: here a full disk or missing file concerns the host, not the target. */
 const damage =
-  /^.*(ciphertext verification failed|invalid data returned|not found in (repository|index)|> does not exist).*$/m;
+  /^.*(ciphertext verification failed|invalid data returned|not found in (repository|index)|> does not exist|out of bounds read).*$/m;
 
 /** Runs a script that loads or checks a saved folder. Nothing is written to the target. @throws BackupFailure */
 export function loadOnHost(
@@ -129,8 +138,18 @@ export function loadOnHost(
       if (!(await storage.size(`snapshots/${snapshot}`)))
         throw new BackupFailure('backup-damaged', location, `snapshot ${snapshot.slice(0, 8)} is missing`);
       const program = await installResticOnHost(shell, source, stop.signal);
+      let verified: Promise<void> | undefined;
+      const onMessage: Session['onMessage'] = ([word], reply) => {
+        if (word !== 'verify') return;
+        verified ??= verifySnapshots(volumes, [snapshot], { onBytes: transfer.onBytes });
+        verified.then(
+          () => reply('intact'),
+          (error: unknown) =>
+            isFailure(error, 'backup-damaged', 'backup-failed') ? reply('unsure') : stop.abort(error),
+        );
+      };
       const end = await runSession({
-        ...{ ...transfer, password: hostPassword(access.key), stop, onMessage: () => {} },
+        ...{ ...transfer, password: hostPassword(access.key), stop, onMessage },
         values: { program, script, snapshot, root, tags: '', parents: '' },
         endpoint: new Endpoint({ storage, keyFile, locks: null, onFailure: (error) => stop.abort(error) }),
       });
