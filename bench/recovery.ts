@@ -47,8 +47,7 @@ import { measureVolumeBackups } from './parts/volume-backups';
  * Measured before the install:
  * - `bad_restores`: inconsistent restores out of SLIPWAY_E2E_RECOVERY_TRIALS (default 20) paused PostgreSQL backups.
  * - `bad_live_restores`: the same count without pausing, as a control.
- * - `growth_ratio`: repository growth after 1% of 10,000 files changed, relative to plain restic.
- * - `unchanged_share`: bytes transferred when nothing changed, relative to the first backup.
+ * - The figures of parts/volume-transfers.ts.
  */
 const mib = Number(process.env.SLIPWAY_E2E_RECOVERY_MIB ?? 1024);
 const run = promisify(execFile);

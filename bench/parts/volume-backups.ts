@@ -1,24 +1,21 @@
 import { execFile } from 'node:child_process';
-import { randomBytes, randomUUID } from 'node:crypto';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { randomUUID } from 'node:crypto';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { connect } from '../../lib/hosts/connect';
 import { labFolder, labTarget } from '../../lib/hosts/testing/lab-target';
 import type { SavedPart } from '../../lib/recovery/manifest';
-import { Repository } from '../../lib/recovery/repository';
-import { type Access, runRestic } from '../../lib/recovery/restic';
 import { folderTransfers, sshShell } from '../../lib/recovery/testing/folders';
 import { provideRestic } from '../../lib/recovery/testing/restic';
-import { realRestic } from '../../lib/recovery/testing/servers';
 import { hostResticFolder } from '../../lib/recovery/volumes/host';
 import { scriptFile } from '../../lib/text/script-file';
+import { measureTransfers, newRepository } from './volume-transfers';
 
 const run = promisify(execFile);
 /** Paths of the shared folder on the lab host and on this machine. */
 const [onHost, here] = ['/srv/shared/volume-backups', path.join(labFolder, 'shared/volume-backups')];
-const files = 10_000;
 const liveTrials = 3;
 
 type Host = ReturnType<typeof folderTransfers> & { sh: (script: string) => Promise<string> };
@@ -33,21 +30,14 @@ export async function measureVolumeBackups(trials: number) {
   await mkdir(here, { recursive: true });
   try {
     await provideRestic();
-    const [access, plain] = await Promise.all([newRepository(`${folder}/slipway`), newRepository(`${folder}/plain`)]);
-    const host = { ...folderTransfers(access, sshShell(connection), onHost), sh };
-    return { ...(await badRestores(host, trials)), ...(await increments(host, plain, folder)) };
+    const shell = sshShell(connection);
+    const host = { ...folderTransfers(await newRepository(`${folder}/database`), shell, onHost), sh };
+    return { ...(await badRestores(host, trials)), ...(await measureTransfers({ shell, onHost, here }, folder)) };
   } finally {
     process.env = environment;
     await sh(`rm -rf ${onHost} ${hostResticFolder}`).finally(() => connection.close());
     await rm(folder, { recursive: true });
   }
-}
-
-async function newRepository(folder: string): Promise<Access> {
-  const target = { kind: 'folder' as const, path: folder };
-  const access = { program: await realRestic(), target, key: 'bench', secret: null, patient: true };
-  await new Repository(access).createIfMissing();
-  return access;
 }
 
 async function badRestores({ sh, save, load }: Host, trials: number) {
@@ -81,33 +71,4 @@ async function badRestores({ sh, save, load }: Host, trials: number) {
   } finally {
     await sh(`${database}\nstop_database`);
   }
-}
-
-async function increments({ save }: Host, plain: Access, repositories: string) {
-  // Writes an incompressible file of 1 to 64 KiB. Each folder has 100 files.
-  const write = async (index: number) => {
-    const folder = `${here}/files/${Math.floor(index / 100)}`;
-    await mkdir(folder, { recursive: true });
-    await writeFile(`${folder}/${index}`, randomBytes(1024 << (index % 7)));
-  };
-  const growth = async (name: string, work: () => Promise<unknown>) => {
-    const bytes = async () => Number.parseInt((await run('du', ['-sb', `${repositories}/${name}`])).stdout, 10);
-    const before = await bytes();
-    await work();
-    return (await bytes()) - before;
-  };
-  const script = 'save_folder data files idle';
-  const plainBackup = () => runRestic(plain, ['backup', `${here}/files`]);
-  for (let index = 0; index < files; index++) await write(index);
-  const [first] = await Promise.all([save(script), plainBackup()]);
-  const unchanged = await save(script, first);
-  for (let index = 0; index < files; index += 100) await write(index);
-  const [own, reference] = await Promise.all([
-    growth('slipway', () => save(script, unchanged)),
-    growth('plain', plainBackup),
-  ]);
-  return {
-    growth_ratio: Number((own / reference).toFixed(2)),
-    unchanged_share: Number((unchanged.sent / first.sent).toPrecision(2)),
-  };
 }
