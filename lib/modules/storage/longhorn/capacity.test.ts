@@ -37,7 +37,8 @@ test.each([80, 88, 98])('ten volumes stay below the capacity alert on a file sys
 test('follows the smallest disk, the replica count and the plan’s over-provisioning', () => {
   const facts = hostsWith(disk(96, 84));
   const volumes = (plan: Plan, all = facts) => plannedCapacity(plan, all)?.volumes;
-  expect(volumes(template, { ...facts, 'node-2': hostsWith(disk(47.9, 38.6))['node-2'] })).toBe(5);
+  const { 'node-2': _, ...large } = facts;
+  expect(volumes(template, { ...hostsWith(disk(47.9, 38.6)), ...large })).toBe(5);
   expect(volumes(withStorage({ replicas: 2 }))).toBe(23);
   expect(volumes(withStorage({ overProvisioningPercent: 100 }))).toBe(0);
 });
