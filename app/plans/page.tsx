@@ -94,7 +94,7 @@ export default async function Plans() {
             />
           )}
           <PausedSchedules
-            plans={(await isPassive()) ? [] : await plansWithPausedSchedules()}
+            plans={allowed(user, 'backup:write') && (await isPassive()) ? [] : await plansWithPausedSchedules()}
             resume={allowed(user, 'run:start') ? resumeSchedules : null}
           />
         </>

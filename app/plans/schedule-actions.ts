@@ -1,21 +1,19 @@
 'use server';
 import { z } from 'zod';
 import { action } from '@/lib/auth/action';
-import { ActionFailure } from '@/lib/auth/action-failure';
 import { audit } from '@/lib/auth/audit';
 import { allowed, type SessionUser } from '@/lib/auth/permissions';
 import { plansWithPausedSchedules, resumeSchedulesOf } from '@/lib/operations/schedules/schedules';
-import { endPassiveMode, isPassive } from '@/lib/store/passive';
+import { endPassiveMode } from '@/lib/store/passive';
 
 export const resumeSlipway = action('backup:write', z.object({}), (_input, user) => resume(user));
 
-/** Also ends passive mode, because scripts that move Slipway finish with this call. */
+/** For an owner, also ends passive mode, because scripts that move Slipway finish with this call. */
 export const resumeSchedules = action('run:start', z.object({ planId: z.string().optional() }), ({ planId }, user) =>
   resume(user, planId),
 );
 
 async function resume(user: SessionUser, planId?: string): Promise<{ resumed: number }> {
-  if (!allowed(user, 'backup:write') && (await isPassive())) throw new ActionFailure('slipway-passive');
   let resumed = 0;
   for (const { id } of await plansWithPausedSchedules(planId)) {
     const count = await resumeSchedulesOf(id, user);
@@ -23,6 +21,7 @@ async function resume(user: SessionUser, planId?: string): Promise<{ resumed: nu
     resumed += count;
   }
   // A mistyped plan ID must not activate the instance.
-  if ((planId === undefined || resumed > 0) && (await endPassiveMode())) await audit(user, 'backup.resume', 'backups');
+  const activates = allowed(user, 'backup:write') && (planId === undefined || resumed > 0);
+  if (activates && (await endPassiveMode())) await audit(user, 'backup.resume', 'backups');
   return { resumed };
 }

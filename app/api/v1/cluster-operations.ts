@@ -56,7 +56,7 @@ export const clusterOperations: Operation[] = [
   operation(
     'POST /schedules/resume',
     'resumeSchedules',
-    'Resumes the schedules that a restore paused, of one plan or of all. On a passive copy, this needs `backup:write` and makes the whole instance active.',
+    'Resumes the schedules that a restore paused, of one plan or of all. With `backup:write`, it also makes a passive copy active.',
     resumeSchedules,
     z.object({ resumed: z.number().int() }),
   ),

@@ -302,15 +302,24 @@ test.each([
   expect([await statusFor(operator), await statusFor(admin)]).toEqual([403, 404]);
 });
 
-test.each([
-  ['POST /instance/resume', 403],
-  ['POST /schedules/resume', 409],
-])('%s resumes a passive copy and its schedules only for an owner', async (route, refusal) => {
+async function makePassiveCopy() {
   await database.db.restriction.create({ data: { name: passiveRestriction } });
   await database.db.pausedSchedule.create({
     data: { planId: await stored(), name: 'certificates', settings: { hour: 3, zone: 'UTC' } },
   });
-  expect((await call(route, {}, editor)).status).toBe(refusal);
+}
+
+test('an operator resumes the schedules of a passive copy, which stays passive until an owner resumes it', async () => {
+  await makePassiveCopy();
+  expect((await call('POST /instance/resume', {}, editor)).status).toBe(403);
+  expect((await call('POST /schedules/resume', {}, editor)).body).toEqual({ resumed: 1 });
+  expect((await call('GET /instance')).body).toEqual({ passive: true });
+  expect((await call('POST /instance/resume', {})).body).toEqual({ resumed: 0 });
+  expect((await call('GET /instance')).body).toEqual({ passive: false });
+});
+
+test.each(['POST /instance/resume', 'POST /schedules/resume'])('an owner ends passive mode with %s', async (route) => {
+  await makePassiveCopy();
   await call('POST /schedules/resume', { planId: 'mistyped' });
   expect((await call('GET /instance', undefined, editor)).body).toEqual({ passive: true });
   expect((await call(route, {})).body).toEqual({ resumed: 1 });

@@ -46,7 +46,7 @@ export const slipwayBackupOperations: Operation[] = [
   operation(
     'GET /instance',
     'getInstance',
-    'Reads whether this Slipway is a passive copy, which sends no alerts or heartbeat, runs no schedules and revokes no kubeconfigs.',
+    'Reads whether this Slipway is a passive copy, which sends no alerts or heartbeat and revokes no kubeconfigs.',
     readings.readInstance,
     z.object({ passive: z.boolean() }),
   ),

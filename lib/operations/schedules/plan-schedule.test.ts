@@ -5,11 +5,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { queue, stopQueue } from '@/lib/runs/queue';
 import { restoreBackup } from '@/lib/store/backup/restore-backup';
-import { endPassiveMode } from '@/lib/store/passive';
+import { isPassive } from '@/lib/store/passive';
 import { testDatabase } from '@/lib/store/testing';
 import { PlanSchedule } from './plan-schedule';
 
-test('a restored copy skips due jobs until it is resumed, and stays active after restoring its own backup', async () => {
+test('a passive copy runs a paused schedule only after that schedule is resumed', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'slipway-schedule-'));
   vi.stubEnv('SLIPWAY_DATA', folder);
   const database = await testDatabase();
@@ -21,8 +21,7 @@ test('a restored copy skips due jobs until it is resumed, and stays active after
   }, 60_000);
   const key = () => Buffer.alloc(32, 1);
   const file = 'lib/runs/samples/data-0.1.0.slipway';
-  const restore = () => restoreBackup({ url: database.url, file, key, findKey: key, beforeReplacing: async () => {} });
-  await restore();
+  await restoreBackup({ url: database.url, file, key, findKey: key, beforeReplacing: async () => {} });
 
   const { id: planId } = await database.db.plan.findFirstOrThrow();
   const work = vi.fn(async () => undefined);
@@ -33,7 +32,7 @@ test('a restored copy skips due jobs until it is resumed, and stays active after
     due: () => ({ cron: '0 0 29 2 *', zone: 'UTC' }),
     work,
   });
-  await schedule.save(planId, {}, { id: 'u' });
+  await database.db.pausedSchedule.create({ data: { planId, name, settings: {} } });
   await schedule.start();
   async function runDueJob() {
     const id = await (await queue(database.url)).send(name, { planId, by: 'u' });
@@ -43,8 +42,8 @@ test('a restored copy skips due jobs until it is resumed, and stays active after
 
   await runDueJob();
   expect(work).not.toHaveBeenCalled();
-  await endPassiveMode();
-  await restore();
+  await schedule.resume(planId, { id: 'u' });
   await runDueJob();
   expect(work).toHaveBeenCalledOnce();
+  expect(await isPassive()).toBe(true);
 }, 600_000);

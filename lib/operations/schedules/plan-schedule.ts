@@ -5,7 +5,6 @@ import { reportUnexpected } from '@/lib/log/log';
 import { queue } from '@/lib/runs/queue';
 import { databaseUrl } from '@/lib/store/database-url';
 import { db } from '@/lib/store/db';
-import { isPassive } from '@/lib/store/passive';
 import { pool } from '@/lib/store/pool';
 import { asActionFailure } from '../refusal';
 
@@ -88,8 +87,6 @@ export class PlanSchedule<S, R extends object | undefined = undefined> {
     // Reread the schedule: it may have been disabled or changed since the job was queued.
     const scheduled = await this.read(planId);
     if (!scheduled) return undefined;
-    // Only a user's action queues a hurried job.
-    if (!hurried && (await isPassive())) return undefined;
     try {
       return await this.#options.work({ ...scheduled, hurried });
     } catch (error) {
