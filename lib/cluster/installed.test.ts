@@ -313,3 +313,32 @@ it('tracks a host’s maintenance mode from cordon to uncordon, even if later st
   await database.pool.query("UPDATE attempt SET act_started_at = started_at WHERE step_id LIKE '%-maintenance/%'");
   expect((await loadInstalledState(planId))?.maintenance).toEqual(['node-2', 'node-3']);
 });
+
+it('remembers lowered priorities after maintenance, until each is restored or its host is wiped', async () => {
+  const planId = await newPlan(samplePlan(() => {}, 'rainbond-three-hosts'));
+  let number = 0;
+  const after = async (kind: string, ...actions: string[]) => {
+    const id = await run(planId, ++number, kind, 'succeeded');
+    for (const action of [kind, ...actions]) await attempt(id, `${action}/node-1`, 'succeeded');
+    await database.pool.query('UPDATE attempt SET act_started_at = started_at WHERE run_id = $1', [id]);
+    if (kind === 'remove-host')
+      await database.pool.query(`UPDATE run SET runbook = runbook || '{"removes": ["node-1"]}' WHERE id = $1`, [id]);
+    return (await loadInstalledState(planId))?.demoted;
+  };
+  await after('install');
+  expect(await after('enter-maintenance', 'release-vips', 'demote-mysql')).toEqual([]);
+  expect(await after('end-maintenance')).toEqual(['node-1']);
+  expect(await after('end-maintenance', 'restore-vip-priority')).toEqual(['node-1']);
+  expect(await after('install')).toEqual(['node-1']);
+  expect(await after('end-maintenance', 'restore-mysql-weight')).toEqual([]);
+  for (const [lowering, undoing] of [
+    ['release-vips', 'install'],
+    ['demote-mysql', 'remove-host'],
+    ['demote-mysql', 'reset'],
+  ] as const) {
+    await after('enter-maintenance', lowering);
+    expect(await after('end-maintenance')).toEqual(['node-1']);
+    await after(undoing);
+    expect(await after('install')).toEqual([]);
+  }
+});

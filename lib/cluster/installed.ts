@@ -10,7 +10,7 @@ import { clusterCreationActions } from '@/lib/store/cluster-proof';
 import { pool } from '@/lib/store/pool';
 import { kindsThatLeave } from '@/lib/store/run-kinds';
 import { installedFixes } from './installed-fixes';
-import { hostsInMaintenance } from './maintenance';
+import { demotedHosts, hostsInMaintenance } from './maintenance';
 
 /** The run that installed a plan's cluster, and the installed configuration. */
 export type Installed = {
@@ -31,6 +31,8 @@ export type Installed = {
   fixes: string[] | null;
   /** Hosts in maintenance mode. */
   maintenance?: string[];
+  /** Hosts that left maintenance mode without getting their VRRP priority or MySQL election weight back. */
+  demoted?: string[];
   /** The latest plan revision that matches the cluster. */
   revision: number;
   /** Milliseconds since the epoch. */
@@ -114,13 +116,18 @@ export async function loadInstalledState(planId: string): Promise<Installed | nu
   const { id: runId, document, primaries, ...rest } = row;
   const left = rest.removed.reduce(withoutHost, migratePlan(document));
   const plan = withPrimaries(withVersions(left, rest.upgradedTo), primaries);
-  const [fixes, maintenance] = await Promise.all([installedFixes(planId), hostsInMaintenance(planId, rest.number)]);
+  const [fixes, maintenance, demoted] = await Promise.all([
+    installedFixes(planId),
+    hostsInMaintenance(planId, rest.number),
+    demotedHosts(planId, rest.number, plan),
+  ]);
   return {
     planId,
     runId,
     ...rest,
     fixes,
     maintenance: maintenance.filter((host) => !rest.removed.includes(host)),
+    demoted: demoted.filter((host) => !maintenance.includes(host)),
     plan: rest.uninstalledBy === null ? plan : { ...plan, rainbond: { kind: 'none' } },
   };
 }

@@ -57,6 +57,7 @@ vi.mock('./last-runs', () => ({ activityOf: async () => (state.run ? [{ operatio
 type State = Situation &
   Partial<SiteState & Record<'snapshots' | 'copies' | 'backup' | 'trial' | 'run', object>> & {
     maintenance?: string[];
+    demoted?: string[];
     /** Form fields that declare hosts lost. The user must set them; the action's link must not prefill them. */
     declares?: Record<string, string>;
     liveDatabase?: true;
@@ -276,6 +277,7 @@ const cases: Record<ProblemKind, [Case, ...Case[]]> = {
   'backup-method': [['a live copy of a database', 'backup-methods', { liveDatabase: true }]],
   'backup-no-target': [['an application volume', 'backup-target', { also: deletedClaim }]],
   'claim-terminating': [['a deleted claim', 'keep-claim', { also: deletedClaim }]],
+  'host-demoted': [['a host that is back', 'end-maintenance', { demoted: off }]],
   copies: [['an unreachable target', 'cluster', { copies: { problem: { code: 'timeout' } } }]],
   schedule: [['a failed trial', 'run', { trial: failed }]],
   'run-failed': [['a failed install', 'run', { run: failed }]],
@@ -298,6 +300,7 @@ async function problemsIn(given: State) {
     planId,
     plan,
     maintenance,
+    demoted: state.demoted,
     runId: 'r',
     number: 1,
     revision: 1,
@@ -354,4 +357,11 @@ describe.each(problemKinds)('the suggested action for %s', { timeout: 120_000 },
     expect(actions.map(({ name }) => name)).toContain(action);
     for (const each of actions) await expectToWork(each);
   });
+});
+
+test.each<[string, State]>([
+  ['the host is off', { off }],
+  ['maintenance is ending', { run: { kind: 'end-maintenance', state: 'running', finishedAt: null } }],
+])('host-demoted is not reported while %s', async (_title, given) => {
+  expect((await problemsIn({ ...given, demoted: off })).map(({ kind }) => kind)).not.toContain('host-demoted');
 });

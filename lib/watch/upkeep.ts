@@ -37,6 +37,7 @@ export async function loadBackupAndTaskProblems(installed: Installed, now = Date
   return [
     ...run,
     ...backups,
+    ...(await demotionProblems(installed)),
     ...tasks.filter(({ values }) => !run.some((each) => each.values.operation === values.operation)),
   ];
 }
@@ -48,6 +49,19 @@ async function runProblems(planId: string, now: number): Promise<Problem[]> {
   if (!operationOf(operation) || now - (finishedAt ?? 0) > failedForMs) return [];
   const action = runLink(planId, number);
   return [{ id: `run/${number}`, topic: 'run', kind: 'run-failed', ...warning, values: { operation, number }, action }];
+}
+
+async function demotionProblems({ planId, demoted = [] }: Installed): Promise<Problem[]> {
+  if (demoted.length === 0) return [];
+  const name = 'end-maintenance';
+  const [activity] = await activityOf(planId);
+  // That run restores the priorities after it has ended maintenance mode.
+  if (activity?.operation.kind === name && activity.operation.finishedAt === null) return [];
+  const kind = 'host-demoted';
+  return demoted.map((host) => {
+    const action: ProblemAction = { name, href: addressOf(operations[name], planId, { host }) };
+    return { id: `${kind}/${host}`, topic: kind, kind, ...warning, values: { host }, action };
+  });
 }
 
 async function backupProblems(installed: Installed): Promise<Problem[]> {

@@ -9,7 +9,7 @@ import { entryCertificateProblems } from './entry-certificates';
 import { hostProblems } from './hosts';
 import { leftoverReplicaProblems } from './leftover-replicas';
 import { certificateProblems, diskProblems, etcdSpaceProblems, volumeCapacityProblems } from './limits';
-import { withMaintenance } from './maintenance';
+import { deferDemotions, withMaintenance } from './maintenance';
 import { type NextFailure, nextFailures } from './next-failure';
 import { availability, type Findings, type Problem, problemKinds } from './problem';
 import { protectionProblems } from './protection';
@@ -73,13 +73,14 @@ export function healthOf({ view, upkeep = [], now, ...cluster }: Input): Health 
     problems: parts.flatMap((part) => part.problems),
     undecided: parts.flatMap((part) => part.undecided),
   });
-  const problems = [...found.problems, ...applicableUpkeep(upkeep, view)].toSorted((a, b) => rank(a) - rank(b));
+  const recorded = deferDemotions(applicableUpkeep(upkeep, view), view, hostsDown);
+  const problems = [...found.problems, ...recorded.problems].toSorted((a, b) => rank(a) - rank(b));
   const state = stateOf(view, problems);
   return {
     state,
     whole: state === 'healthy' || state === 'warning',
     problems,
-    undecided: found.undecided,
+    undecided: [...found.undecided, ...recorded.undecided],
     working: view.capabilities.filter((each) => each.state === 'up' || each.state === 'degraded').map(({ id }) => id),
     hostsDown,
     maintenance: view.maintenance ?? [],

@@ -41,3 +41,11 @@ export function withMaintenance(cluster: Cluster, view: ClusterView, found: Find
     undecided: [...found.undecided, ...found.problems.filter(isMuted).map(({ id }) => id)],
   };
 }
+
+/** A demoted host's priorities can be restored only when it is back, so its problem waits until then. */
+export function deferDemotions(problems: Problem[], { api, unreached }: ClusterView, hostsDown: string[]): Findings {
+  const away = [...hostsDown, ...unreached.map(({ host }) => host)];
+  const waits = ({ kind, values }: Problem) =>
+    kind === 'host-demoted' && (api.state !== 'answering' || away.includes(String(values.host)));
+  return { problems: problems.filter((each) => !waits(each)), undecided: problems.filter(waits).map(({ id }) => id) };
+}

@@ -17,6 +17,7 @@ export const problemKinds = [
   'disk',
   'volume-room',
   'leftover-replicas',
+  'host-demoted',
   'certificates',
   'entry-certificate',
   'etcd-space',

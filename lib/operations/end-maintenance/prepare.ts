@@ -15,7 +15,8 @@ export const prepareMaintenanceEnd = (
   form: z.output<typeof endMaintenance.form>,
 ): Promise<PreparedOperation> =>
   prepareHostOperation(planId, form, async (now) => {
-    const { layout, maintenance } = now;
+    const { layout, demoted = [] } = now;
+    const maintenance = [...now.maintenance, ...demoted];
     const { host } = form;
     if (maintenance.length === 0) return refusal('none');
     const choices = { host: maintenance.map((name) => ({ value: name, text: name })) };

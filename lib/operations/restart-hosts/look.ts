@@ -16,6 +16,8 @@ import { type PreUpgradeState, readEtcdMemberOnHost, readPreUpgradeState } from 
 export type CurrentHostState = Pick<PreUpgradeState, 'ill' | 'drains' | 'running'> & {
   layout: Layout;
   maintenance: string[];
+  /** See `Installed`. */
+  demoted?: string[];
   /** Hosts that are unhealthy or in maintenance. */
   out: string[];
 };
@@ -49,7 +51,7 @@ export async function prepareHostOperation(
   const out = [...new Set([...look.ill, ...maintenance])];
   try {
     const layout = layoutOf(plan, await factsOf(plan.hosts));
-    return { ...known, ...(await decide({ ...look, layout, maintenance, out })) };
+    return { ...known, ...(await decide({ ...look, layout, maintenance, demoted: installed?.demoted, out })) };
   } catch (error) {
     if (error instanceof CompileError) return { ...known, ...refusal(error.code, error.values) };
     throw error;

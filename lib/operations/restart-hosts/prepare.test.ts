@@ -16,7 +16,7 @@ vi.mock('@/lib/store/facts', () => ({ factsOf: async () => sampleFactsOf(state.p
 vi.mock('@/lib/cluster/installed', () => ({ loadInstalledState: async () => ({ ...state, revision: 1 }) }));
 vi.mock('../restore-platform/rehearsal/guard', () => ({ rehearsalRefusal: async () => null }));
 
-type State = SiteState & { maintenance?: string[]; runs?: string };
+type State = SiteState & { maintenance?: string[]; demoted?: string[]; runs?: string };
 let state: State;
 const plan = samplePlan(({ hosts }) => {
   hosts.push(
@@ -97,6 +97,7 @@ test.each<Case>([
   ['end-maintenance', { host: 'node-1', accept: 'yes' }, { maintenance, off }],
   ['choose', { host: 'node-2' }, { maintenance }],
   ['none', { host: 'node-1' }, {}],
+  ['end-maintenance restore-vip-priority verify-health', { host: 'node-1' }, { demoted: ['node-1'] }],
 ])('preparing to end maintenance returns %s for the form %j (case %#)', async (expected, form, change) => {
   expect(await outcome('end-maintenance', form, change)).toBe(expected);
 });
