@@ -37,6 +37,13 @@ test('a member that is off does not block maintenance', async () => {
   expect(await run('node-1', 'demote')).toContain('election weight is unchanged');
 });
 
+test('no member leaves a group that already lacks one', async () => {
+  await expect(run('node-2', 'leave_group "$(pod_on node-2)"')).rejects.toMatchObject({
+    stdout: expect.stringContaining('not online'),
+  });
+  expect(await group.sql('node-2', `SELECT SUM(member_state = 'ONLINE') FROM ${members}`)).toBe('2');
+});
+
 test('after a restart, the member in maintenance loses the next election', async () => {
   group.start('node-1');
   await allOnline('node-1');

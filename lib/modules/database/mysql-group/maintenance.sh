@@ -22,6 +22,12 @@ lower_weight() {
   local pod
   pod=$(pod_on "$node") && query "$pod" 'SET PERSIST group_replication_member_weight = 0'
 }
+# MySQL also refuses a switch while a member is unreachable or recovering. Leaving then could cost the group its majority.
+leave_group() { # POD
+  [ "$(query "$1" "SELECT COUNT(*) >= 3 AND MIN(member_state = 'ONLINE') FROM performance_schema.replication_group_members")" = 1 ] ||
+    { echo 'Another MySQL member is not online, so the primary stays in the group'; return 1; }
+  query "$1" 'STOP GROUP_REPLICATION' 120
+}
 move_primary() {
   local pod successor
   ! demoted > /dev/null || return 0
@@ -31,7 +37,7 @@ move_primary() {
   successor=$(query "$pod" "SELECT member_id FROM $online AND member_id <> @@server_uuid ORDER BY INET_ATON(member_version), member_id LIMIT 1") || return 1
   [ -n "$successor" ] || { echo 'No other MySQL member is online'; return 1; }
   # Open transactions get 10 seconds to finish. If MySQL refuses the successor, leaving the group forces an election, and the keeper rejoins.
-  query "$pod" "SELECT group_replication_set_as_primary('$successor', 10)" 120 || demoted || query "$pod" 'STOP GROUP_REPLICATION' 120
+  query "$pod" "SELECT group_replication_set_as_primary('$successor', 10)" 120 || demoted || leave_group "$pod" || return 1
   demoted
 }
 demote() {
