@@ -1,5 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
+import { healthOf } from '@/lib/cluster/health/health';
+import type { Problem } from '@/lib/cluster/health/problem';
+import { disk, sampleClusterView } from '@/lib/cluster/health/testing';
+import { successfulReading } from '@/lib/cluster/reading';
 import { goldenInput } from '@/lib/runbook/testing';
 import { drill } from './operation';
 import { predictNow } from './predict-now';
@@ -14,6 +18,7 @@ const usual = {
   ok: true,
   ill: [] as string[],
   whole: true,
+  problems: [] as Problem[],
   backedUp: true,
   shopOn: 'node-1',
 };
@@ -27,7 +32,7 @@ vi.mock('@/lib/cluster/installed', () => ({
   madeCluster: async () => ({ installed: { plan: state.plan, revision: 1, state: state.install, fixes: [] } }),
 }));
 vi.mock('@/lib/cluster/cluster-now', () => ({
-  readCurrentHealth: async () => ({ whole: state.whole }),
+  readCurrentHealth: async () => ({ whole: state.whole, problems: state.problems }),
   readCurrentApplications: async () => [
     sampleComponentOnHost(state.shopOn, 'shop', {}, { urls: ['http://shop.test'] }),
   ],
@@ -70,4 +75,24 @@ test('a moved pod changes the review and the prediction, but not the runbook', a
   expect(execFileSync('bash', ['-c', there.read], { encoding: 'utf8' })).toBe(
     `unknown {"url":"${url}","components":[]}\n`,
   );
+});
+
+test.each([
+  ['node-1', 70, 90, undefined],
+  ['node-1', 89, 90, undefined],
+  ['node-1', 90, 90, 'disks-full'],
+  ['node-1', 80, 75, 'disks-full'],
+  ['node-2', 95, 90, undefined],
+])('with the disk of %s at %i of %i percent, the refusal for node-1 is %s', async (host, used, limitPercent, code) => {
+  const readings = {
+    storage: successfulReading(
+      { state: 'up' as const, found: '', limitPercent, disks: { [host]: { used, of: 100 } } },
+      0,
+    ),
+    filesystems: successfulReading([disk(host, used)], 0),
+  };
+  const view = sampleClusterView({ plan, readings });
+  const { whole, problems } = healthOf({ planId: 'p', plan, view, now: 0, operationLink: () => null });
+  expect(problems.map(({ id }) => id)).toContain('limited/storage-io');
+  expect((await prepare({}, { whole, problems })).why?.code).toBe(code);
 });

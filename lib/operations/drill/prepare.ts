@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { readCurrentApplications, readCurrentHealth } from '@/lib/cluster/cluster-now';
+import type { Health } from '@/lib/cluster/health/health';
 import { madeCluster } from '@/lib/cluster/installed';
 import { hasFix } from '@/lib/cluster/installed-fixes';
 import { distributionOf } from '@/lib/modules/of-plan';
@@ -19,6 +20,12 @@ import { drillRisks, drillSections } from './sections';
 import { parseUrls } from './urls';
 
 const dayMs = 24 * 3600_000;
+
+/** A drill fails the host's replicas, and Longhorn neither reuses nor rebuilds them on a disk beyond its limit. */
+const hostsTooFullToRebuild = ({ problems }: Health): string[] =>
+  problems.flatMap(({ capability }) =>
+    capability?.detail.key === 'volumeDisksFull' ? String(capability.detail.values.overLimit).split(', ') : [],
+  );
 
 /** Uses the installed plan and the cluster's current state. */
 export async function prepareDrill(planId: string, form: z.output<typeof drill.form>): Promise<PreparedOperation> {
@@ -54,6 +61,8 @@ export async function prepareDrill(planId: string, form: z.output<typeof drill.f
   const { ill, drains } = reading.look;
   if (ill.length > 0) return refuse('unhealthy', { names: ill.join(', ') });
   if (!health?.whole) return refuse('not-whole');
+  const full = hostsTooFullToRebuild(health).filter((name) => names.includes(name));
+  if (full.length > 0) return refuse('disks-full', { names: full.join(', ') });
   const minutes = Number(form.minutes);
   const risks = drillRisks(model, names, {
     localClaims: names.flatMap((name) => drains[name]?.volumes ?? []).flatMap(({ claim }) => claim || []),

@@ -90,7 +90,8 @@ const status: StatusEvaluator = ({ readings: { objects, storage } }) => {
     };
   const full = Object.entries(volumes.disks ?? {}).filter(([, { used, of }]) => used / of >= warnFrom);
   const found = full.map(([node, { used, of }]) => `${node} ${Math.floor((100 * used) / of)} %`).join(', ');
-  if (found) return capabilityStatus(id, [storage], 'degraded', 'volumeDisksFull', { found, limit });
+  const overLimit = full.flatMap(([node, { used, of }]) => (100 * used >= limit * of ? [node] : [])).join(', ');
+  if (found) return capabilityStatus(id, [storage], 'degraded', 'volumeDisksFull', { found, limit, overLimit });
   return capabilityStatus(id, [objects, storage], 'up', 'longhornHosts', { ready, of });
 };
 status.ask = fetchLonghornStatus;
