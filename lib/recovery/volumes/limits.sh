@@ -19,7 +19,10 @@ run_limited() ( # METHOD COMMAND…
     if ionice -c 2 -n 7 true 2> /dev/null; then set -- ionice -c 2 -n 7 "$@"; fi
     # nice counts only within a cgroup. To yield to pods, restic needs its own cgroup next to theirs.
     scope=(systemd-run --quiet --scope --slice=-.slice -p CPUWeight=20 -p IOWeight=20)
-    if [[ $EUID == 0 && -d /run/systemd/system ]] && timeout 10 "${scope[@]}" true 2> /dev/null; then set -- "${scope[@]}" "$@"; fi
+    # Old versions of systemd lack these properties. restic's connection also needs the exported functions.
+    if [[ $EUID == 0 && -d /run/systemd/system ]] && timeout 10 "${scope[@]}" bash -c restic_memory_mib &> /dev/null; then
+      set -- "${scope[@]}" "$@"
+    fi
   fi
   "$@" || status=$?
   # The Go runtime exits with 2 or aborts when an allocation fails; the kernel sends SIGKILL.
