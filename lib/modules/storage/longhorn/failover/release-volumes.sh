@@ -1,6 +1,7 @@
 #!/bin/bash
 # `release_volumes NODE` ends two idle waits after Longhorn has detached volumes from an unreachable node: the evicted pod's
 # grace period, and the controller manager's wait for an unmount. It never evicts a pod or detaches a volume itself.
+# It also marks the replicas of these volumes on that node as failed.
 # `watch_nodes` calls it when a node fails. Every change has a precondition, so all control planes can run it at once.
 
 volume_prefix=kubernetes.io/csi/driver.longhorn.io^
@@ -37,7 +38,7 @@ decide() {
   awk -v node="$1" -v prefix="$volume_prefix" '
     $1 == "node" && $2 == node { fields = split($0, reported) }
     $1 == "attachment" && $2 == node { attached[$3] }
-    $1 == "volume" { volume[$4] = $2; named[prefix $3] = $2; if ($5 !~ /Many/) exclusive[$4] }
+    $1 == "volume" { volume[$4] = $2; named[prefix $3] = $2; if ($5 !~ /Many/) { exclusive[$4]; handle[$2] = $3 } }
     $1 == "pod" && fields && NF > 6 {
       # A detach stops the writes of a disconnected pod only to a block volume. Other pods keep their grace period.
       fenced = $6 ~ /^owner=(StatefulSet|ReplicaSet)$/
@@ -53,12 +54,40 @@ decide() {
     END {
       for (i = 4; i <= fields; i++) {
         name = named[reported[i]]
+        if ((name in handle) && !(name in attached)) detached = detached "," handle[name]
         if (name != "" && !(name in used) && !(name in attached)) released = released " " name
         else { kept = kept (kept ? "," : "") "\"" reported[i] "\""; if (name != "") left = 1 }
       }
+      # Before the unmount, which erases the only record that the node wrote to these volumes.
+      if (detached) print "fail", substr(detached, 2)
       if (released) print "unmount", reported[3], "[" kept "]" released
       if (left) print "later"
     }'
+}
+
+# A disconnected engine keeps writing to its local replica. Longhorn marks that replica as failed only if the node is still down
+# at the next attach. Otherwise it reads from all replicas as if they were equal, which corrupts the file system.
+fail_replicas() { # NODE VOLUME,…
+  local lines name version now result=0
+  # shellcheck disable=SC2016
+  lines=$(api -n longhorn-system get nodes,replicas.longhorn.io -o 'go-template={{range $item := .items}}
+    {{- if eq .kind "Node"}}{{range .status.conditions}}{{if eq .type "Ready"}}node {{$item.metadata.name}} {{.status}}{{"\n"}}{{end}}{{end}}
+    {{- else if and .spec.nodeID .spec.healthyAt (not .spec.failedAt) (not .metadata.deletionTimestamp) -}}
+      replica {{.spec.nodeID}} {{.spec.volumeName}} {{.metadata.name}} {{.metadata.resourceVersion}}{{"\n"}}
+    {{- end}}{{end}}') || return 1
+  now=$(date -u +%FT%TZ)
+  while read -r name version; do
+    if api -n longhorn-system patch replicas.longhorn.io "$name" --type merge < /dev/null > /dev/null \
+      -p "{\"metadata\":{\"resourceVersion\":\"$version\"},\"spec\":{\"failedAt\":\"$now\",\"lastFailedAt\":\"$now\",\"desireState\":\"stopped\"}}"; then
+      echo "Marked the replica $name on $1 as failed: it may differ from the others"
+    else
+      result=1
+    fi
+  done < <(awk -v node="$1" -v volumes=",$2," '
+    $1 == "node" { ready[$2] = $3 }
+    $1 == "replica" && index(volumes, "," $3 ",") { if ($2 == node) suspect[$4 " " $5] = $3; else if (ready[$2] == "True") survives[$3] }
+    END { for (replica in suspect) if (suspect[replica] in survives) print replica }' <<< "$lines")
+  return $result
 }
 
 # Sets `pause` to the seconds until the next call is useful, or leaves it unchanged if nothing is left to do.
@@ -85,6 +114,7 @@ release_volumes() {
           return 1
         fi
         ;;
+      fail) fail_replicas "$node" "$first" < /dev/null || return 1 ;;
       unmount)
         # The version rejects the patch if the kubelet has reported in the meantime.
         api patch node "$node" --subresource status --type merge \

@@ -11,7 +11,17 @@ const claims = {
 };
 type Claim = keyof typeof claims;
 type Pod = { claims: Claim[]; owner?: string; evicted?: boolean; inline?: object };
-type Cluster = { pods: Pod[]; mounted?: Claim[]; attached?: Claim[]; attachedTo?: string; ready?: string };
+type Replica = { nodeID: string; volumeName?: string; healthyAt?: string; failedAt?: string };
+type Cluster = {
+  replicas?: Replica[];
+  pods: Pod[];
+  mounted?: Claim[];
+  attached?: Claim[];
+  attachedTo?: string;
+  ready?: string;
+};
+const replicasPath = '/apis/longhorn.io/v1beta2/namespaces/longhorn-system/replicas';
+const earlier = '2026-01-01T00:00:00Z';
 const inUse = (claim: Claim) => `kubernetes.io/csi/${claims[claim].driver}^handle-${claim}`;
 
 describe.skipIf(!hasKubectl)('releasing the volumes of an unreachable node', () => {
@@ -21,7 +31,8 @@ describe.skipIf(!hasKubectl)('releasing the volumes of an unreachable node', () 
   });
   afterAll(() => api.close());
 
-  async function release({ pods, mounted, attached = [], attachedTo = 'lost', ready = 'Unknown' }: Cluster) {
+  async function release(cluster: Cluster) {
+    const { pods, mounted, attached = [], attachedTo = 'lost', ready = 'Unknown', replicas = [] } = cluster;
     const node = {
       ...{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'lost' } },
       status: {
@@ -52,7 +63,17 @@ describe.skipIf(!hasKubectl)('releasing the volumes of an unreachable node', () 
       ...{ apiVersion: 'storage.k8s.io/v1', kind: 'VolumeAttachment', metadata: { name } },
       spec: { nodeName: attachedTo, source: { persistentVolumeName: `pv-${name}` } },
     }));
-    api.relist('/api/v1/nodes', [node]).answer('/api/v1/nodes/lost/status', node);
+    const others = Object.entries({ other: 'True', down: 'Unknown' }).map(([name, status]) => ({
+      ...{ apiVersion: 'v1', kind: 'Node', metadata: { name } },
+      status: { conditions: [{ type: 'Ready', status }] },
+    }));
+    const replicaObjects = replicas.map((spec, index) => ({
+      ...{ apiVersion: 'longhorn.io/v1beta2', kind: 'Replica' },
+      metadata: { name: `r-${index}`, namespace: 'longhorn-system' },
+      spec: { volumeName: 'handle-data', healthyAt: earlier, failedAt: '', ...spec },
+    }));
+    api.relist(replicasPath, replicaObjects);
+    api.relist('/api/v1/nodes', [node, ...others]).answer('/api/v1/nodes/lost/status', node);
     api.relist('/api/v1/pods', podObjects).relist('/api/v1/namespaces/shop/pods', podObjects);
     api.relist('/api/v1/persistentvolumes', volumes).relist('/apis/storage.k8s.io/v1/volumeattachments', attachments);
     api.asked.length = 0;
@@ -104,6 +125,51 @@ describe.skipIf(!hasKubectl)('releasing the volumes of an unreachable node', () 
     ['the pod also mounts NFS directly', { pods: [{ claims: ['data'], inline: { nfs: { server: 'nas' } } }] }],
   ])('changes nothing if %s', async (_, cluster) => {
     expect(await release(cluster)).toMatchObject({ code: 0, changes: [] });
+  });
+
+  describe('the replica that a disconnected engine may have written to', () => {
+    const [local, remote] = [{ nodeID: 'lost' }, { nodeID: 'other' }];
+    const replicas = [local, remote];
+    const of = (claim: Claim) => replicas.map((replica) => ({ ...replica, volumeName: `handle-${claim}` }));
+    const time = expect.stringMatching(/^[\d-]{10}T[\d:]{8}Z$/);
+    const failing = [
+      'PATCH',
+      `${replicasPath}/r-0`,
+      { metadata: { resourceVersion: expect.stringMatching(/^\d+$/) }, spec: { failedAt: time, lastFailedAt: time } },
+    ];
+
+    test('is marked as failed before the volume is released', async () => {
+      const result = await release({ pods: [{ claims: ['data'] }], replicas: [...replicas, ...of('wal')] });
+      expect(result).toMatchObject({ code: 0, changes: [deletion, failing, leavingMounted()] });
+    });
+
+    test('is marked as failed while its pod keeps the grace period', async () => {
+      const result = await release({
+        pods: [{ claims: ['data', 'shared'] }],
+        replicas: [...replicas, ...of('shared')],
+      });
+      expect(result).toMatchObject({ code: 0, changes: [failing] });
+    });
+
+    test.each<[string, Partial<Cluster>]>([
+      ['the volume is still attached', { attached: ['data'] }],
+      ['it has already failed', { replicas: [{ ...local, failedAt: earlier }, remote] }],
+      [
+        'no other replica is usable',
+        { replicas: [local, { ...remote, failedAt: earlier }, { ...remote, healthyAt: '' }, { nodeID: 'down' }] },
+      ],
+    ])('is left alone if %s', async (_, cluster) => {
+      const result = await release({ pods: [{ claims: ['data'], evicted: false }], replicas, ...cluster });
+      expect(result).toMatchObject({ code: 0, changes: [] });
+    });
+
+    test("keeps the volume in use if it can't be marked", async () => {
+      api.answer(`${replicasPath}/r-0`, { status: 500, message: 'failed calling webhook' });
+      const { code, changes } = await release({ pods: [], mounted: ['data'], replicas });
+      api.unanswer(`${replicasPath}/r-0`);
+      expect(code).toBe(1);
+      expect(changes.map(([, path]) => path)).not.toContain('/api/v1/nodes/lost/status');
+    });
   });
 
   test("changes nothing if the attachments can't be read", async () => {
