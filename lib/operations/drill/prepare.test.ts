@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
 import { healthOf } from '@/lib/cluster/health/health';
 import type { Problem } from '@/lib/cluster/health/problem';
-import { disk, sampleClusterView } from '@/lib/cluster/health/testing';
+import { disk, mysqlGroupSamplePlan, sampleClusterView } from '@/lib/cluster/health/testing';
 import { successfulReading } from '@/lib/cluster/reading';
 import { goldenInput } from '@/lib/runbook/testing';
 import { drill } from './operation';
@@ -91,8 +91,9 @@ test.each([
     ),
     filesystems: successfulReading([disk(host, used)], 0),
   };
-  const view = sampleClusterView({ plan, readings });
-  const { whole, problems } = healthOf({ planId: 'p', plan, view, now: 0, operationLink: () => null });
-  expect(problems.map(({ id }) => id)).toContain('limited/storage-io');
+  const cluster = { planId: 'p', plan: { ...mysqlGroupSamplePlan, storage: plan.storage } };
+  const view = sampleClusterView({ plan: cluster.plan, readings });
+  const { whole, problems } = healthOf({ ...cluster, view, now: 0, operationLink: () => null });
+  expect(problems.map(({ kind }) => kind).sort()).toEqual(['capability-degraded', 'disk']);
   expect((await prepare({}, { whole, problems })).why?.code).toBe(code);
 });
