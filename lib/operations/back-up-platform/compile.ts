@@ -91,7 +91,7 @@ function snapshotSteps({ plan, host, keep: { snapshots: newest } }: PlatformBack
       step({
         ...common,
         action: 'back-up-rbd-db',
-        act: 'kubectl -n rbd-system wait --for=condition=Ready pod/rbd-db-0 --timeout=60s',
+        act: `${rbdDbFunctions()}\nawait_rbd_db 60`,
         verify: `${rbdDbFunctions()}\nrbd_databases`,
         keeps: {
           of: 'mysql',

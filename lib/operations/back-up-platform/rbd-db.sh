@@ -1,11 +1,35 @@
 #!/bin/bash
 # Rainbond's built-in MySQL, through the clients and the root password in its own pod.
 : "${end?the last line of a complete dump}"
+. lib/recovery/volumes/stall.sh
 
-in_rbd_db() { # PROGRAM ARGUMENT…
-  # shellcheck disable=SC2016
-  kubectl -n rbd-system exec -i rbd-db-0 -c rbd-db -- sh -c 'program=$1; shift; MYSQL_PWD=$MYSQL_ROOT_PASSWORD exec "$program" --no-defaults -h 127.0.0.1 -u root --default-character-set=utf8mb4 "$@"' sh "$@"
+# Asks in the pod, because its volume may be mounted on another node. The mount is printed first: without it, a timeout is the API's.
+require_rbd_db_storage() {
+  local mount status=0
+  # Ends before the 120 s deadline of a verify script, whose error wouldn't name the server.
+  mount=$(timeout 105 kubectl -n rbd-system exec rbd-db-0 -c rbd-db -- \
+    sh -c 'grep " /var/lib/mysql " /proc/mounts && stat -f /var/lib/mysql > /dev/null' < /dev/null 2> /dev/null) || status=$?
+  [[ $status == 124 && -n $mount ]] || return 0
+  mount=${mount%% *}
+  report_stall "${mount%%:/*}"
+  return 1
 }
+
+await_rbd_db() { # SECONDS
+  kubectl -n rbd-system wait --for=condition=Ready pod/rbd-db-0 --timeout="$1s" || { require_rbd_db_storage; return 1; }
+}
+
+# shellcheck disable=SC2016,SC2317,SC2329
+in_rbd_db() ( # PROGRAM ARGUMENT…
+  set -o pipefail
+  client=("$@")
+  run_client() {
+    kubectl -n rbd-system exec -i rbd-db-0 -c rbd-db -- sh -c 'program=$1; shift; MYSQL_PWD=$MYSQL_ROOT_PASSWORD exec "$program" --no-defaults -h 127.0.0.1 -u root --default-character-set=utf8mb4 "$@"' sh "${client[@]}"
+  }
+  # Most queries end before the first check.
+  check_later() { sleep 5 &> /dev/null; require_rbd_db_storage; }
+  unless_stalled run_client check_later
+)
 
 # The volume's lost+found may show as a database.
 rbd_databases() {

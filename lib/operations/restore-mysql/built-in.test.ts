@@ -19,7 +19,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const statements = `INSERT 1;\n${dumpEndMarker}\n`;
 const dump = gzipSync(statements);
 const kubectl = `cd ${folder}; touch mark
-case $* in *restoring-) : > mark ;; annotate*) echo s > mark ;; 'get namespace'*) cat mark ;; *) cat > loaded ;; esac`;
+case $* in *restoring-) : > mark ;; annotate*) echo s > mark ;; 'get namespace'*) cat mark ;; *'exec -i'*) cat > loaded ;; esac`;
 
 function run(script = '', input = dump) {
   writeFileSync(`${folder}/password`, 'word');

@@ -43,7 +43,7 @@ export function compileBuiltInRestore(
     then('restore-mysql-before', prepare, {
       // After an interrupted restore, the rollback is the backup that the first attempt took.
       observe: `${rbdDbFunctions()}\nrestoring=$(rbd_db_restoring) || exit 3\n[ -n "$restoring" ] || exit 1`,
-      act: 'kubectl -n rbd-system wait --for=condition=Ready pod/rbd-db-0 --timeout=120s',
+      act: 'await_rbd_db 120',
       verify: 'rbd_databases',
       keeps: { of: 'mysql', read: dump, deadlineSeconds: 6 * 3600, newest: null },
       estimateSeconds: 15,

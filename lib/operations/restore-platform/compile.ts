@@ -206,7 +206,7 @@ function databaseSteps({ plan, backup, host }: Restore): Step[] {
           }),
         }
       : {
-          act: 'kubectl -n rbd-system wait --for=condition=Ready pod/rbd-db-0 --timeout=300s',
+          act: `${rbdDbFunctions()}\nawait_rbd_db 300`,
           script: `${rbdDbFunctions()}\nload_rbd_db`,
           verify: `${rbdDbFunctions()}\ncount_accounts`,
         };

@@ -34,7 +34,7 @@ export function mountFunctions(volume: Claim, { node = '', more = [] }: Mount = 
 
 /** Makes a script fail if the storage of a folder stops responding. It needs `fileFunctions`. @param folders shell words */
 export const unlessStalled = (script: string, folders: string[]): string =>
-  `use_volumes() {\n${script}\n}\nunless_stalled use_volumes ${folders.join(' ')}`;
+  `use_volumes() {\n${script}\n}\nunless_stalled use_volumes require_storage ${folders.join(' ')}`;
 
 /** The scripts of a transfer that runs `command` on the node of the volumes, with their folders in `$volume0`, `$volume1` and so on. */
 export function mountedVolumeScripts(command: string, volume: Claim, mount: Mount = {}) {

@@ -33,8 +33,8 @@ require_storage() { # FOLDER…
   done
 }
 
-await_stall() { # FOLDER…: also returns if the script has been killed
-  while kill -0 $$ 2> /dev/null && require_storage "$@"; do sleep 10 &> /dev/null; done
+await_stall() { # CHECK…: also returns if the script has been killed
+  while kill -0 $$ 2> /dev/null && "$@"; do sleep 10 &> /dev/null; done
 }
 
 kill_tree() { # PID
@@ -45,9 +45,9 @@ kill_tree() { # PID
   kill -KILL "$1" 2> /dev/null || true
 }
 
-# Kills the function's processes if a folder stalls, so that they don't write when the server returns. Their output passes through cat,
+# Kills the function's processes if the check fails, so that they don't write when the server returns. Their output passes through cat,
 # because a process that can't be killed would keep the SSH channel open. Needs pipefail, and must not be called in a condition.
-unless_stalled() { # FUNCTION FOLDER…
+unless_stalled() { # FUNCTION CHECK…
   local job watcher status=0
   { { "$1" 2>&1 >&3 3>&- | cat >&2; } 3>&1 | cat; } <&0 &
   job=$!
