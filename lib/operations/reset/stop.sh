@@ -25,7 +25,7 @@ if joined || mine $stamps/hold-vip; then
     ip -4 -o address show to "$address/32" | while read -r _ device _ found _; do ip address delete "$found" dev "$device"; done
   done
 fi
-for unit in slipway-nfs-copy slipway-nfs-receive slipway-backup-leases; do
+for unit in slipway-nfs-copy slipway-nfs-receive; do
   [ ! -f /etc/systemd/system/$unit.service ] || systemctl disable --now --quiet $unit
 done
 if installed kubelet && [ -f /etc/systemd/system/kubelet.service ]; then systemctl disable --now --quiet kubelet; fi

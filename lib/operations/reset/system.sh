@@ -43,7 +43,6 @@ if [ -f /etc/exports.d/slipway.exports ]; then
   exportfs -ra || true
   [ -n "$(exportfs -s)" ] || systemctl disable --now --quiet nfs-server
 fi
-rm -rf /etc/slipway/backup-leases.sh /etc/systemd/system/slipway-backup-leases.service /var/lib/slipway/leases
 rm -rf /etc/kubernetes/slipway /etc/slipway/nfs /etc/systemd/system/slipway-nfs-{copy,receive}.service \
   /etc/modules-load.d/slipway{,-*}.conf /etc/multipath/conf.d/slipway-*.conf /etc/sysctl.d/90-slipway.conf /etc/tmpfiles.d/slipway.conf
 rmdir /etc/{kubernetes,slipway,containerd,cni/net.d,cni} /opt/cni /root/.kube 2> /dev/null || true
