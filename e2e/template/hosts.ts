@@ -22,7 +22,7 @@ export async function waitUntilWhole(facts: LabFacts): Promise<void> {
   const volumeColumns = 'custom-columns=:.metadata.name,:.status.state,:.status.robustness';
   await waitForMysqlGroup(facts);
   await expect(async () => {
-    const volumes = await longhorn(`get volumes.longhorn.io -o ${volumeColumns}`);
+    const volumes = await longhorn(`get volumes.longhorn.io --no-headers -o ${volumeColumns}`);
     expect(linesExcept(volumes, / (attached +healthy|detached +unknown)$/)).toEqual([]);
     expect(linesExcept(await kubectl('get nodes --no-headers'), / Ready /)).toEqual([]);
     // A failed pod has ended for good; its controller replaces it.
