@@ -27,6 +27,8 @@ const canAddBuildKit = (plan: Plan): boolean =>
   'imageRepository' in plan.rainbond &&
   plan.rainbond.imageRepository === rainbondImageRepository;
 
+const usesLonghorn = ({ storage }: Plan): boolean => traitsOf('storage', storage.kind).freesPods === true;
+
 const scopes: Record<InstallFix, Scope> = {
   'ipv6-isolation': { affects: restrictsAdminAccess },
   'protection-watch': { affects: restrictsAdminAccess },
@@ -39,7 +41,7 @@ const scopes: Record<InstallFix, Scope> = {
   'longhorn-memory': {
     affects: ({ storage }) => 'productionSettings' in storage && storage.productionSettings === true,
   },
-  'volume-recovery': { affects: ({ storage }) => storage.kind === 'longhorn' },
+  'volume-recovery': { affects: usesLonghorn },
   'console-https': { affects: (plan) => consoleTlsOf(plan) !== null },
   'new-volumes': { affects: (plan) => redirectedClassOf(plan) !== null },
   'open-files': { affects: (plan) => distributionOf(plan).made },
@@ -47,7 +49,7 @@ const scopes: Record<InstallFix, Scope> = {
   'mysql-image': { affects: hasManagedMysql },
   'mysql-stop': { affects: hasManagedMysql },
   'gateway-failover': { affects: (plan) => Boolean(rainbondOf(plan).apisix) },
-  'volume-failover': { affects: ({ storage }) => Boolean(traitsOf('storage', storage.kind).freesPods) },
+  'volume-failover': { affects: usesLonghorn },
   'application-failover': {
     affects: supportsApplicationFailover,
     enable: ({ kubernetes }) => {
