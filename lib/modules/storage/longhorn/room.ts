@@ -21,6 +21,7 @@ const defaultOverProvisioningPercent = 300;
 /**
  * Memory for all of Longhorn's pods on a node, in MiB. The manager requests it, because Longhorn has no setting for the
  * instance manager's request, and a kubelet reservation would shrink the cgroup that these pods run in.
+ * The busiest of three nodes used 473 MiB with seven volumes. Twice that allows for ten application volumes and a failed node.
  */
 export const nodeMemoryMib = 1024;
 

@@ -40,7 +40,7 @@ decide() {
     $1 == "attachment" && $2 == node { attached[$3] }
     $1 == "volume" { volume[$4] = $2; named[prefix $3] = $2; if ($5 !~ /Many/) { exclusive[$4]; handle[$2] = $3 } }
     $1 == "pod" && fields && NF > 6 {
-      # A detach stops the writes of a disconnected pod only to a block volume. Other pods keep their grace period.
+      # Only a detached block volume is safe from a disconnected pod. Pods with other volumes keep their grace period.
       fenced = $6 ~ /^owner=(StatefulSet|ReplicaSet)$/
       action = "delete"
       for (i = 7; i <= NF; i++) {
