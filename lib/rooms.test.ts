@@ -29,6 +29,7 @@ const mayImport: [files: RegExp, rooms: string[]][] = [
   ],
   [/^lib\/modules\/.*status\./, ['plan', 'cluster', 'modules']],
   [/^lib\/modules\/.*\/checks\b/, ['plan', 'hosts', 'preflight']],
+  [/^lib\/modules\/.*\/inventory\./, ['kubernetes/api-client']],
   [/^lib\/modules\//, ['plan', 'runbook']],
   [/^lib\/(kubernetes|i18n|text|log)\//, []],
   [/^lib\/manual\//, ['plan', 'i18n']],
@@ -56,7 +57,7 @@ const mayImport: [files: RegExp, rooms: string[]][] = [
       'kubernetes/rainbond/state',
     ],
   ],
-  [/^lib\/transfers\//, ['plan', 'runbook', 'store', 'kubernetes', 'recovery', 'runs']],
+  [/^lib\/transfers\//, ['plan', 'modules', 'runbook', 'store', 'kubernetes', 'recovery', 'runs']],
   // Browsers run the health model too.
   [/^lib\/cluster\/health\//, ['plan']],
   [/^lib\/kubeconfigs\//, ['plan', 'modules', 'auth', 'store', 'kubernetes', 'cluster', 'watch']],
@@ -164,6 +165,6 @@ test('code outside modules checks a module’s traits instead of its name', () =
   const asked = new RegExp(`((kind|distribution|cni) [!=]==|case) '(${names.join('|')})'`);
   // Exempt: importers, exporters, remedies that suggest a module, samples and service-specific operations.
   const mayAsk =
-    /^lib\/(modules|plan\/(import|export|availability\/remedies)|plan\/samples|operations\/[a-z-]+-(mysql|nfs))[/.]/;
+    /^lib\/(modules|plan\/(import|export|availability\/remedies)|plan\/samples|operations\/[a-z-]+-(mysql|nfs|replicas))[/.]/;
   expect(files.filter((file) => !mayAsk.test(file) && asked.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

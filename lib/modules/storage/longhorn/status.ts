@@ -2,7 +2,7 @@ import { capabilityStatus, type StatusEvaluator, unknownStatus } from '@/lib/clu
 import { current } from '@/lib/cluster/reading';
 import { type LonghornNode, longhornApi, readInventory } from './inventory';
 import { findLeftovers } from './leftovers';
-import { volumeHealth } from './volume-health';
+import { volumeHealth } from './volume-status';
 
 /** Longhorn's default, which clusters from earlier releases have until their next install. */
 const upstreamFreePercent = 25;
