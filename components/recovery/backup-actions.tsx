@@ -11,7 +11,6 @@ import { addressOf } from '@/lib/operations/operation';
 import { operations } from '@/lib/operations/registry';
 import type { ListedBackup, ListedSnapshot } from '@/lib/operations/snapshots/backup-list';
 import { snapshotOperations } from '@/lib/operations/snapshots/operations-of';
-import { rainbondNamespace } from '@/lib/runbook/backup-scope';
 import type { BackupDataKind, StoredData } from '@/lib/runbook/kept-data';
 
 type Action<I> = (input: { planId: string } & I) => Promise<ActionResult<unknown>>;
@@ -46,10 +45,7 @@ export function RowButton({ about, children, ...props }: ButtonProps & { about: 
 
 export function RestoreVolume({ planId, rights, restorable, backup, volume }: Props & { volume?: string }) {
   const t = useTranslations('recovery.list');
-  const names = volume ? [volume] : backup.volumes.map(({ name }) => name);
-  // Rainbond's system volumes can be restored only as part of a full platform restore.
-  const ofApplication = names.some((name) => !name.startsWith(`${rainbondNamespace}/`));
-  if (!rights.start || !restorable.includes('volume') || !ofApplication) return null;
+  if (!rights.start || !restorable.includes('volume') || backup.volumes.length === 0) return null;
   return (
     <RowButton
       about={`${volume ?? ''} ${new Date(backup.at).toISOString()}`}

@@ -32,9 +32,9 @@ const single = (id: string, of: 'etcd' | 'mysql', place: 'server' | 'copy'): Lis
 });
 const backups = [partial, single('e', 'etcd', 'server'), single('m', 'mysql', 'server'), single('c', 'etcd', 'copy')];
 const owner = { start: true, check: true, kubeconfig: true, admin: true, remove: true };
-const render = (rights = owner, language: 'en' | 'zh' = 'en') =>
+const render = (rights = owner, language: 'en' | 'zh' = 'en', listed = backups) =>
   htmlOf(
-    <BackupList planId="p" hasTarget restorable={['etcd', 'volume']} {...{ backups, rights, actions }} />,
+    <BackupList planId="p" hasTarget restorable={['etcd', 'volume']} backups={listed} {...{ rights, actions }} />,
     language,
   );
 
@@ -59,4 +59,11 @@ test('shows only the backup actions that the user is authorized for', async () =
   expect(offered(await render())).toEqual(all);
   expect(offered(await render(operator))).toEqual(all.slice(2));
   expect(offered(await render({ ...operator, start: false, kubeconfig: false }))).toEqual([]);
+});
+
+test('offers a volume restore if the backup has any volume, including Rainbond’s own', async () => {
+  const withVolumes = (volumes: ListedBackup['volumes']) => render(owner, 'en', [{ ...partial, volumes }]);
+  const link = 'restore-volume?backup=b';
+  expect(await withVolumes([{ name: 'rbd-system/rbd-hub', bytes: 1, method: 'live' }])).toContain(link);
+  expect(await withVolumes([])).not.toContain(link);
 });
