@@ -34,7 +34,10 @@ test('a host in maintenance can be powered off without an incident', { tag: '@ma
   const { page, plan } = cluster;
   const host = await nodeName('node3');
   await isWhole();
+  const keepalivedConfig = () => lab.ssh('node3', 'sha256sum /etc/keepalived/keepalived.conf');
+  const usualConfig = await keepalivedConfig();
   await run('enter-maintenance', { host, accept: 'yes' });
+  expect(await keepalivedConfig()).not.toBe(usualConfig);
   expect(await nodeField(host, '.spec.unschedulable')).toBe('true');
   await expect(api().start('enter-maintenance', { host: await nodeName('node2'), accept: 'yes' })).rejects.toThrow(
     /others/,
@@ -66,7 +69,10 @@ test('a host in maintenance can be powered off without an incident', { tag: '@ma
   expect(await nodeField(host, '.spec.unschedulable')).toBe('true');
   await run('end-maintenance', { host });
   expect(await nodeField(host, '.spec.unschedulable')).toBe('');
+  expect(await keepalivedConfig()).toBe(usualConfig);
   await isWhole();
+  // `whole` ignores warnings.
+  await expect.poll(() => problem(`host-demoted/${host}`), patiently).toBeUndefined();
 });
 
 test('the action of a NotReady host restarts it', { tag: '@not-ready' }, async () => {
