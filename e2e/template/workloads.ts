@@ -98,7 +98,7 @@ export async function moveVolumesTo({ apps }: Cluster, host: string): Promise<vo
 }
 
 /** Continues after the highest stored IDs, and returns once both applications acknowledge writes. */
-export async function startWrites({ entry, apps }: Cluster): Promise<Writes> {
+async function startWrites({ entry, apps }: Cluster): Promise<Writes> {
   async function nextId(app: { host: string }): Promise<number> {
     let id = (await waitForOrders(entry, app)).reduce((highest, each) => Math.max(highest, each), 0) + 1;
     // The remainder of an earlier outage, such as an NFS grace period, must not count towards the next one.
