@@ -5,8 +5,9 @@ import { textsOf } from '@/lib/i18n/messages';
 import { sampleBackupRunbook } from '@/lib/operations/back-up-platform/testing/samples';
 import { compileRenewal } from '@/lib/operations/renew-certificates/compile';
 import { compileRestore } from '@/lib/operations/restore-etcd/compile';
+import { compilePlatformRestore } from '@/lib/operations/restore-platform/compile';
 import { rehearsalRefusalCodes } from '@/lib/operations/restore-platform/rehearsal/guard';
-import { sampleVolumeRestore } from '@/lib/operations/restore-platform/testing/samples';
+import { sampleSource, sampleVolumeRestore, savedObject } from '@/lib/operations/restore-platform/testing/samples';
 import { etcdMembers } from '@/lib/plan/kubernetes/etcd-layout';
 import { compile } from './compile';
 import { compileErrorCodes } from './compile-error';
@@ -36,11 +37,17 @@ const closed = goldenInput('closed');
 Object.assign(closed.plan.rainbond, { webhookNetworks: ['cluster'] });
 const beforeNewHost = { ...closed.plan, hosts: closed.plan.hosts.slice(0, -1) };
 const volume = { namespace: 'shop', claim: 'manual7' };
+const { plan: platform } = goldenInput('rainbond-three-hosts');
+const withStaticVolume = sampleSource(platform);
+withStaticVolume.objects.push(
+  savedObject('PersistentVolume', `pv-${volume.claim}`, { spec: { hostPath: { path: '/srv/archive' } } }),
+);
 const operations = [
+  compilePlatformRestore(platform, goldenRunbook('rainbond-three-hosts'), withStaticVolume),
   compile(closed.plan, closed.facts, goldenBundle('closed'), '', beforeNewHost),
   renewal,
   ...plan.hosts.slice(0, 1).map((host) => sampleVolumeRestore({ plan, host, volume, copy: 'new' }, 'replace')),
-  sampleBackupRunbook({ ...goldenInput('rainbond-three-hosts').plan, database: { kind: 'built-in' } }),
+  sampleBackupRunbook({ ...platform, database: { kind: 'built-in' } }),
   compileRestore({ ...apart, storage: goldenInput('fast-failover').plan.storage }, etcdMembers(apart), snapshot),
 ];
 /** These names are used for both a step and a phase. */

@@ -292,6 +292,7 @@ take_new_disks`,
       })),
     );
     disks('');
+    api.relist('/apis/longhorn.io/v1beta2/namespaces/longhorn-system/volumes', []);
     const step = goldenRunbook(golden).steps.find(({ action }) => action === 'longhorn');
     const { act = '' } = step ? render(step, { secrets: {}, outputs: {} }) : {};
     const { code, out } = await runWithKubectl(
