@@ -104,3 +104,18 @@ it('lists the StatefulSet pods that are stuck on an unreachable node', () => {
   objects.node({ ...node(), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } });
   expect(objects.reading().nodes[0]?.stuckPods).toEqual(['a/movable']);
 });
+
+it.each([
+  ['a backup’s pod', { 'slipway.io/volume-pod': 'true' }, 0],
+  ['another platform pod', {}, 1],
+])('%s with labels %o counts as %i waiting for storage', (_title, labels, waiting) => {
+  const cluster = new ClusterObjects();
+  const metadata = { namespace: 'slipway-storage', name: 'clone' };
+  cluster.claim({ metadata, status: { phase: 'Pending' } });
+  cluster.pod({
+    metadata: { ...metadata, labels },
+    spec: { containers: [], volumes: [{ name: 'v0', persistentVolumeClaim: { claimName: 'clone' } }] },
+  });
+  const { claims, withClaims } = cluster.reading();
+  expect([claims.filter(({ wanted }) => wanted).length, withClaims.of]).toEqual([waiting, waiting]);
+});

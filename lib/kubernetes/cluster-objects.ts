@@ -105,7 +105,9 @@ export class ClusterObjects {
 
 function podSeen(pod: V1Pod): PodSeen {
   const { metadata, spec, status } = pod;
-  const claims = (spec?.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
+  // A backup or restore starts such a pod for every volume, and reports its failure itself.
+  const volumes = metadata?.labels?.['slipway.io/volume-pod'] ? [] : (spec?.volumes ?? []);
+  const claims = volumes.flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
     if (persistentVolumeClaim) return [persistentVolumeClaim.claimName];
     return ephemeral ? [`${metadata?.name}-${name}`] : [];
   });
