@@ -14,9 +14,11 @@ longhorn_runs() {
   local name seen ready updated of
   # the first one makes the second
   for name in longhorn-manager longhorn-csi-plugin; do
-    seen=$(kubectl -n longhorn-system get daemonset "$name" --ignore-not-found -o 'jsonpath={.status.numberReady} {.status.updatedNumberScheduled} {.status.desiredNumberScheduled}') || return 1
-    read -r ready updated of <<< "$seen"
+    seen=$(kubectl -n longhorn-system get daemonset "$name" --ignore-not-found -o 'jsonpath={.status.numberReady} {.status.desiredNumberScheduled} {.status.updatedNumberScheduled}') || return 1
+    # Kubernetes omits the number of updated pods while it is 0, so it comes last.
+    read -r ready of updated <<< "$seen"
     [ "${of:-0}" != 0 ] && [ "$ready $updated" = "$of $of" ] || {
+      [ "${ready:-0}" -le "${updated:-0}" ] || ready=$updated
       echo "$name is ready on ${ready:-0} of ${of:-0} nodes $(last_warning longhorn-system)"
       return 1
     }
