@@ -28,6 +28,7 @@ resume() { # NAMESPACE WORKLOAD: one that was not halted stays as it is
 halted() { # NAMESPACE WORKLOAD: none of its pods is left
   local labels left
   labels=$(kubectl -n "$1" get "$2" -o 'go-template={{range $key, $value := .spec.selector.matchLabels}}{{$key}}={{$value}},{{end}}') || return 1
-  left=$(kubectl -n "$1" get pods -l "${labels%,}" -o name) || return 1
+  # Finished pods can stay indefinitely, such as those of Rainbond's hosts job, which has the registry's labels.
+  left=$(kubectl -n "$1" get pods -l "${labels%,}" -o name --field-selector 'status.phase!=Succeeded,status.phase!=Failed') || return 1
   [ -z "$left" ] || { echo "pods still present: ${left//$'\n'/ }"; return 1; }
 }
