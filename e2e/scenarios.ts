@@ -36,10 +36,7 @@ const spec = (...names: string[]) => ['lab', ...names.map((name) => `e2e/${name}
 const operation = (...names: string[]) => names.map((name) => `lib/operations/${name}/**`);
 const snapshotBackups = ['lib/transfers/volumes/**', 'e2e/recovery/{snapshot-backup,counter-writer}.ts'];
 /** Other scenarios replace the template's Longhorn, so changes to its steps must select the scenarios that run it. */
-const longhorn = [
-  'lib/modules/storage/longhorn/**',
-  'lib/runbook/golden/{first-template/out/longhorn*,scripts/modules/storage/longhorn/**}',
-];
+const longhorn = ['lib/modules/storage/longhorn/**', 'lib/runbook/golden/first-template/out/longhorn*'];
 const storageClients = ['lab/storage-clients/{*.c,*.h,host/*}', 'lab/parts/storage-clients.sh'];
 /** Under emulation, installing the client's dependencies takes eight minutes. */
 const withNfsClient = { LAB_VM_PACKAGES: 'nfs-common' };

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Scenario } from '@/e2e/scenarios';
 import { indexFile, pageFile } from '@/lib/runbook/testing/cases';
+import { withoutComments } from './without-comments';
 
 const golden = 'lib/runbook/golden';
 
@@ -22,7 +23,7 @@ export const changedFiles = (base: string): string[] => [
   ...git('ls-files', '-z', '--others', '--exclude-standard'),
 ];
 
-/** Files that select no scenario: compilers, whose output the golden files cover, and tests that need no hosts. */
+/** Files that path globs ignore: compilers and step scripts, which the golden files cover, and tests that need no hosts. */
 const neverSelects = /(?<!\.lab)\.test\.tsx?$|\/(compile|steps)\.ts$|\.act\.sh$|\/README\.md$/;
 
 /** Returns the files that are the scenario's specs or match its path globs. */
@@ -52,22 +53,27 @@ export function stepGoldenFiles({ golden: cases = [] }: Scenario): string[] {
 /** The scenario's golden files, the base files that they are diffs against, and the scripts that these include. */
 export function referencedGoldenFiles(scenario: Scenario): string[] {
   const found = new Set(stepGoldenFiles(scenario));
-  const reference = /^#{8} \S+ differs from (\S+) (\S+)$|<<include (\S+)>>/gm;
+  const reference = /^#{8} \S+ differs from (\S+) (\S+)$|<<include ([^\s>]+)/gm;
   // The loop also visits the files that it adds.
   for (const file of found)
     for (const [, name = '', id = '', script] of matchesIn(file, reference))
-      found.add(`${golden}/${script ?? pageFile(name, id)}`);
+      found.add(script ?? `${golden}/${pageFile(name, id)}`);
   return [...found];
 }
 
-export function hashOf(files: string[]): string {
+export function hashOf(files: string[], read: (file: string) => Buffer | string = readFileSync): string {
   const hash = createHash('sha256');
-  for (const file of [...new Set(files)].sort()) hash.update(`${file}\0`).update(readFileSync(file));
+  for (const file of [...new Set(files)].sort()) hash.update(`${file}\0`).update(read(file));
   return hash.digest('hex').slice(0, 16);
 }
 
-/** Hashes the files that a scenario covers. A variant includes the files of the scenarios that share its command. */
+/**
+ * Hashes the files that a scenario covers, without comments. A variant includes the files of the scenarios that share its
+ * command.
+ */
 export function scenarioInputHash(scenario: Scenario, all: Scenario[], files: string[]): string {
   const family = all.filter(({ command }) => command.every((word) => scenario.command.includes(word)));
-  return hashOf(family.flatMap((each) => [...sourcesOf(each, files), ...referencedGoldenFiles(each)]));
+  const covered = family.flatMap((each) => [...sourcesOf(each, files), ...referencedGoldenFiles(each)]);
+  // Latin-1 preserves every byte of a binary file.
+  return hashOf(covered, (file) => withoutComments(file, readFileSync(file, 'latin1')));
 }

@@ -93,7 +93,8 @@ describe('scenario selection', () => {
   });
 
   test('selects a single scenario when a script shared by many steps changes', () => {
-    expect(selected(`${golden}/scripts/runbook/wait-for.sh.txt`)).toHaveLength(1);
+    expect(selected('lib/runbook/wait-for.sh')).toHaveLength(1);
+    expect(selected('lib/modules/distribution/kubeadm/init.act.sh')).toHaveLength(1);
   });
 });
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { inOrder } from './export-shell';
 import { placeholder } from './render';
 import { goldenRunbook } from './testing';
-import { goldenFolder as golden, goldenCases, scriptsFolder } from './testing/cases';
+import { goldenFolder as golden, goldenCases } from './testing/cases';
 import { goldenFiles } from './testing/golden-files';
 
 const rewrite = 'To accept the change: UPDATE_GOLDEN=1 npx vitest run lib/runbook/golden.test.ts';
@@ -13,26 +13,26 @@ const runbooks = new Map(goldenCases().map((name) => [name, goldenRunbook(name)]
 
 /** Returns the literal sections of a script template, excluding its header comment, parameters and includes. */
 function fixedParts(path: string): [string, string][] {
-  return readFileSync(join('lib', path), 'utf8')
+  return readFileSync(path, 'utf8')
     .replace(/^(?:#.*\n)+/, '')
     .split(/^(?:: "\$\{|\. lib\/).*$/m)
     .map((part) => part.trim())
     .filter((part) => part.split('\n').length > 2)
-    .map((part, index) => [index === 0 ? path : `${path}.${index + 1}`, part]);
+    .map((part, index) => [index === 0 ? path : `${path} part ${index + 1}`, part]);
 }
 
 test('every case compiles to its golden files', { timeout: 120_000 }, () => {
-  const scripts = globSync('**/*.sh', { cwd: 'lib' }).sort().flatMap(fixedParts);
+  const scripts = globSync('lib/**/*.sh').sort().flatMap(fixedParts);
   const files = goldenFiles([...runbooks], scripts);
-  const stored = (...globs: string[]) => globSync(globs, { cwd: golden });
+  const stored = (glob: string) => globSync(glob, { cwd: golden });
   if (process.env.UPDATE_GOLDEN === '1') {
-    for (const folder of stored('*/out', scriptsFolder)) rmSync(join(golden, folder), { recursive: true });
+    for (const folder of stored('*/out')) rmSync(join(golden, folder), { recursive: true });
     for (const [path, content] of files) {
       mkdirSync(dirname(join(golden, path)), { recursive: true });
       writeFileSync(join(golden, path), content);
     }
   }
-  expect([...files.keys()].sort(), rewrite).toEqual(stored('*/out/*', `${scriptsFolder}/**/*.txt`).sort());
+  expect([...files.keys()].sort(), rewrite).toEqual(stored('*/out/*').sort());
   for (const [path, content] of files)
     expect.soft(content, `golden/${path} differs. ${rewrite}`).toBe(readFileSync(join(golden, path), 'utf8'));
 });

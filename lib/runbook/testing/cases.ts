@@ -4,7 +4,6 @@ import { join } from 'node:path';
 export const goldenFolder = join(import.meta.dirname, '../golden');
 
 /** The following paths are relative to `goldenFolder`. */
-export const scriptsFolder = 'scripts';
 export const indexFile = (name: string): string => `${name}/out/index.txt`;
 export const pageFile = (name: string, id: string): string => `${name}/out/${id.split('/')[0]}.txt`;
 
@@ -19,7 +18,7 @@ const firstCases = ['three-hosts-debian', templateCase, 'rainbond-three-hosts', 
 
 export function goldenCases(): string[] {
   const folders = readdirSync(goldenFolder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  const names = folders.map(({ name }) => name).filter((name) => name !== scriptsFolder);
+  const names = folders.map(({ name }) => name);
   return [...new Set([...firstCases, ...names.sort()])];
 }
 

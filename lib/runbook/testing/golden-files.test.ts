@@ -36,10 +36,19 @@ test('a change to any field of any step gives different golden files', () => {
 });
 
 test.each([
-  ['a shared script', `${shared}\nadded`, 'true'],
-  ['a step on every host', shared, 'true\nadded'],
-])('a line added to %s adds one line to the golden files', (_, script, first) => {
-  const after = record(runbook(script, first), runbook(script, first), script);
+  ['/etc/greet.sh', true],
+  ['/run/greet.sh', false],
+])('editing a script that is written to %s changes the golden files: %s', (path, changes) => {
+  const [before, after] = [shared, `${shared}\n# A comment.`].map((script) => {
+    const steps = runbook(script).steps.map((each) => ({ ...each, files: [file(path, '0644', script)] }));
+    return record(runbook(script), { ...runbook(script), steps }, script);
+  });
+  expect(after).toContain('<<include greet.sh>>');
+  expect(before !== after).toBe(changes);
+});
+
+test('a line added to a step on every host adds one line to the golden files', () => {
+  const after = record(runbook(shared, 'true\nadded'), runbook(shared, 'true\nadded'));
   expect(after).toContain('added\n');
   expect(after.replace('added\n', '')).toBe(record(runbook(), runbook()));
 });
