@@ -3,6 +3,7 @@ import type { Plan, PlanHost } from '@/lib/plan/schema';
 import { quote } from '@/lib/text/quote';
 import type { CheckContext, HostCheck } from '../../check';
 import { runsKubernetes } from '../applies';
+import { checkScript } from '../../host-script';
 import { hasInstallStarted } from '../ownership';
 import { findPathsScript, leftover } from './leftover';
 
@@ -32,21 +33,7 @@ export function storageLeftover({ kind, source, folder, entries }: StorageData):
       hasInstallStarted(context, host) || /^joined$/m.test(printed) ? null : 'other',
     look: (context, host) => `[ ! -e /etc/kubernetes/kubelet.conf ] || echo joined
 ${findPathsScript(...folders(context, host).flatMap(below))}`,
-    // A node whose containers are only stopped still needs its data.
-    // Data on a separate disk stays there: copying it could fill the system disk.
-    clean: (context, host) => `if [ -e /etc/kubernetes/kubelet.conf ]; then
-  echo 'This host is still a Kubernetes node, so its data was not moved. If that cluster is no longer needed, fix leftover.k8s first' >&2
-  exit 1
-fi
-install -d /var/lib/slipway
-for folder in ${folders(context, host).join(' ')}; do
-  [ -d "$folder" ] || continue
-  (
-    [ "$(stat -c %m "$folder/")" = "$(stat -c %m /var/lib/slipway/)" ] || aside=$folder/slipway-leftovers/\${aside##*/}
-    for entry in "$folder"/*; do
-      case $entry in */lost+found | */slipway-leftovers) ;; *) put_aside "$entry" ;; esac
-    done
-  )
-done`,
+    clean: (context, host) => `${checkScript('state/leftover-storage.fix.sh')}
+move_storage_data ${folders(context, host).join(' ')}`,
   });
 }
