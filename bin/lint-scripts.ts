@@ -12,7 +12,7 @@ const check = (program: string, words: string[]) => {
   }
 };
 
-const scripts = ['slipway', '.ci/run', 'bin/release', ...globSync('{bin,lib}/**/*.sh').sort()];
+const scripts = ['slipway', '.ci/run', 'bin/release', 'bin/publish-release', ...globSync('{bin,lib}/**/*.sh').sort()];
 const python = globSync('lib/**/*.py').sort();
 const [shellcheck, ruff] = [await linter('shellcheck'), await linter('ruff')];
 // Sourced paths such as `. lib/hosts/readings.sh` are relative to the repository root.

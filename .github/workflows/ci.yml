@@ -65,5 +65,32 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: docker build --tag slipway .
-      - run: test "$(docker run --rm slipway slipway --version)" = "$(./slipway --version)"
+      - name: Start Slipway and PostgreSQL
+        run: |
+          printf 'POSTGRES_PASSWORD=%s\nSLIPWAY_MASTER_KEY=%s\n' "$(openssl rand -hex 24)" "$(openssl rand -base64 32)" > .env
+          docker compose up --build --wait --wait-timeout 300
+      - run: curl --fail-with-body --silent --show-error --max-time 30 http://127.0.0.1:7600/api/ready
+      - name: Render a page
+        run: curl --fail --silent --show-error --location --max-time 30 --output /dev/null http://127.0.0.1:7600/
+      - run: test "$(docker compose exec -T console slipway --version)" = "$(./slipway --version)"
+      - if: failure()
+        run: docker compose logs
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: [test, package, image]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v6
+        with:
+          name: release
+          path: dist/release
+      - run: bin/publish-release "$GITHUB_REF_NAME"
+        env:
+          GH_TOKEN: ${{ github.token }}
