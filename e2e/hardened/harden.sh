@@ -1,5 +1,5 @@
 #!/bin/bash
-# Turns a lab host that has firewalld into a hardened one in a cloud network. All of it outlasts a boot.
+# Turns a lab host with firewalld into a hardened cloud host. The changes persist across reboots.
 : "${own?address of this host}"
 : "${assigned?addresses that the network has assigned, with commas between}"
 
@@ -14,7 +14,7 @@ mkdir -p /srv/disk /data
 echo '/srv/disk /data none bind 0 0' >> /etc/fstab
 mount /data
 
-# At the network card, before any rule of the host: this stands in for the cloud.
+# Simulate the cloud's packet filter at the interface, before the host's own rules.
 cat > /etc/lab/cloud.nft << RULES
 table netdev cloud {
   chain card {

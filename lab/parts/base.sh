@@ -3,7 +3,7 @@
 base_packages='systemd systemd-sysv dbus openssh-server sudo iproute2 iputils-ping kmod procps less ca-certificates apt
   e2fsprogs util-linux mount netbase python3'
 product_packages='keepalived haproxy conntrack socat iptables ebtables ethtool chrony curl zstd'
-base_recipe=1   # raise when make_base does something else with the same packages
+base_recipe=1   # increment when make_base changes but the package list doesn't
 
 debian=${LAB_DEBIAN:-12}
 case $debian in 12) suite=bookworm ;; 13) suite=trixie ;; *) die "LAB_DEBIAN is 12 or 13, not $debian" ;; esac
@@ -54,14 +54,14 @@ ordinary_server() {
   chroot "$r" apt-get clean
   rm -rf "$r"/var/lib/apt/lists/*
   rm -f "$r"/etc/resolv.conf "$r"/etc/ssh/ssh_host_* "$r"/etc/systemd/system/timers.target.wants/*
-  : > "$r/etc/apt/sources.list"   # an offline site; also, the mirror's name is this machine's business
+  : > "$r/etc/apt/sources.list"   # simulates an offline site
   for u in ops deploy plain; do chroot "$r" useradd -m -s /bin/bash "$u"; done
   chroot "$r" usermod -aG sudo deploy
   echo 'ops ALL=(ALL) NOPASSWD: ALL' > "$r/etc/sudoers.d/ops"
   chmod 440 "$r/etc/sudoers.d/ops"
   printf 'PermitRootLogin yes\nPasswordAuthentication yes\n' > "$r/etc/ssh/sshd_config.d/lab.conf"
-  # chrony comes later, with the product's packages. It must run, but not move the clock of the machine underneath.
-  # A drop-in and not its configuration files: dpkg would ask about files that are already there.
+  # chrony is installed later, and must not adjust the shared kernel clock. Use a drop-in, because dpkg prompts about existing configuration
+  # files.
   install -d "$r/etc/systemd/system/chrony.service.d"
   printf '[Unit]\nConditionCapability=\n[Service]\nExecStart=\nExecStart=!/usr/sbin/chronyd -x $DAEMON_OPTS\n' > "$r/etc/systemd/system/chrony.service.d/lab.conf"
 }

@@ -26,10 +26,10 @@ bundle_source() {
 packages_folder() {
   local base=$1 name=$2 out apt source
   shift 2
-  # kept: to unpack the lists takes longer than the packages
+  # Cached, because unpacking the lists takes longer than downloading the packages.
   apt=$cache/apt${debian#12}
   out=$cache/$name-$(printf '%s\n' "$base" "$@" | sha256sum | cut -c1-12)
-  # labs share the cache: two that download into it at a time delete each other's lists
+  # Labs share the cache, and concurrent downloads would delete each other's lists.
   exec 6> "$cache/packages.lock"
   flock 6
   if [ ! -d "$out" ]; then
@@ -52,8 +52,7 @@ packages_folder() {
   echo "$out"
 }
 
-# with_own_pause SOURCE: prints a folder whose images/node-* are those of SOURCE with the pause of mods/pause, which a folder that was
-# built elsewhere may lack; SOURCE itself where there is no such archive, or no Go
+# with_own_pause SOURCE: prints a copy of SOURCE whose images/node-* use mods/pause. Prints SOURCE itself if that archive or Go is missing.
 with_own_pause() {
   local source=$1 go archive out t name
   go=$(go_command)
@@ -76,7 +75,7 @@ with_own_pause() {
   echo "$out"
 }
 
-# Prints a folder with an image of nfs-subdir-external-provisioner, under its makers' name.
+# Prints a folder with an nfs-subdir-external-provisioner image under its upstream name.
 make_provisioner() {
   local program=${LAB_NFS_PROVISIONER:-} out
   [ -f "$program" ] || die 'LAB_NFS_PROVISIONER has to name the static program of nfs-subdir-external-provisioner 4.0.2'
@@ -205,7 +204,7 @@ make_bundle() {
   restic=$(make_restic)
   mirror_files "$restic" "$to" '-name restic_*'
   mirror_files "$packages" "$to/packages/debian-$debian" '-name *.deb'
-  # every host imports them: only where something is set up with them
+  # Include the MySQL images only when needed, because every host imports them.
   if [[ ${2:-} =~ ^(mysql|longhorn)$ || -n $real && ${2:-} != nfs ]]; then mysql=$(make_mysql "$base")/images; fi
   mirror_files "${mysql:-$to/packages}" "$to/images" '-name mysql-*'
   mirror_files "${provisioner:-$to/packages}" "$to/images" '-name nfs-*.tar.zst'
@@ -214,14 +213,14 @@ make_bundle() {
     mirror_files "$rainbond/charts" "$to/charts" '-name *.tgz'
     mirror_files "$rainbond/images" "$to/images" '-name rainbond-*'
   fi
-  # a sum is calculated once for a file of this size and time
+  # Checksums are cached by size and mtime.
   ( cd "$to" && find . -type f ! -name sha256sums.txt -printf '%P\t%s %T@\n' | sort ) > "$state.now"
   if ! cmp -s "$state.now" "$state" || [ ! -f "$to/sha256sums.txt" ]; then
     ( cd "$to"
       touch "$state"
       [ -f sha256sums.txt ] || : > "$state"
       join -t $'\t' "$state.now" "$state" | awk -F'\t' '$2 == $3 {print $1}' > "$state.same"
-      # none where files were only taken out
+      # The list is empty if files were only removed.
       { grep -vxFf "$state.same" <(cut -f1 "$state.now") || true; } | tr '\n' '\0' | xargs -0r sha256sum > "$state.sums"
       [ ! -f sha256sums.txt ] || awk 'NR == FNR {same[$0]; next} substr($0, 67) in same' "$state.same" sha256sums.txt >> "$state.sums"
       sort -k 2 "$state.sums" > sha256sums.txt.new

@@ -29,7 +29,7 @@ ssh_to() { # USER ADDRESS [COMMAND...]
   local user=$1 to=$2 patience=5
   shift 2
   ! is_vm "node$((${to##*.} - 10))" || patience=90
-  # OpenSSH's first choice, which withstands quantum computers, takes ten times the processor time of all the rest
+  # OpenSSH's default post-quantum key exchange uses ten times as much CPU as the rest of the connection.
   ssh -i "$dir/keys/id" -o KexAlgorithms=curve25519-sha256 -o BatchMode=yes -o ConnectTimeout=$patience -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR "$user@$to" "$@"
 }
 
@@ -45,8 +45,8 @@ make_disk() {
   echo "$base" > "$h/base"
   echo "$n" > "$new/etc/hostname"
   printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$n" > "$new/etc/hosts"
-  echo "nameserver $net.1" > "$new/etc/resolv.conf"   # nothing answers there, and says so at once
-  # left empty, systemd takes the machine's own DMI id for it: the same on every host
+  echo "nameserver $net.1" > "$new/etc/resolv.conf"   # no server listens there, so lookups fail immediately
+  # If it were empty, systemd would use the DMI ID, which all hosts share.
   tr -d - < /proc/sys/kernel/random/uuid > "$new/etc/machine-id"
   # the usual 3072 bits would be half the processor time of a new host
   ssh-keygen -q -t rsa -b 2048 -N '' -f "$new/etc/ssh/ssh_host_rsa_key"
@@ -64,15 +64,15 @@ make_disk() {
   [ -z "${vm:-}" ] || make_vm_disk "$n" "$vm"
 }
 
-# Real hosts have processors of their own. These save the time of those that all share.
+# Reduces CPU use, because all lab hosts share this machine's cores.
 share_processors() { # ROOT
   local part
   install -d "$1"/etc/systemd/{system,logind}.conf.d "$1/etc/lab/patches"
-  # GOGC is memory for time: kubectl takes a third less. With one thread, Go programs wake no second one to look for work
-  # slack for timers halves how often Go programs wake: their runtime sleeps 20 µs at a time
+  # A higher GOGC makes kubectl a third faster. One thread avoids idle scheduler wake-ups, and timer slack halves those from the Go
+  # runtime's 20 µs sleeps.
   printf '[Manager]\nDefaultEnvironment=GOGC=300 GOMAXPROCS=1\nTimerSlackNSec=2ms\n' > "$1/etc/systemd/system.conf.d/lab.conf"
   echo 'SetEnv GOGC=300 GOMAXPROCS=1' > "$1/etc/ssh/sshd_config.d/go.conf"
-  # or every lab ssh after a pause starts a user's systemd
+  # Otherwise each SSH login after a pause starts a new systemd user instance.
   printf '[Login]\nUserStopDelaySec=infinity\n' > "$1/etc/systemd/logind.conf.d/lab.conf"
   for part in etcd kube-apiserver kube-scheduler kube-controller-manager; do
     {
@@ -81,11 +81,11 @@ share_processors() { # ROOT
       echo "  - name: $part"
       echo "    env:"
       printf "    - {name: %s, value: '%s'}\n" GOGC 300 GOMAXPROCS 1
-      # half as many wake-ups; a lost leader is missed after the same second
+      # Halves the wake-ups; the election timeout is unchanged.
       [ $part != etcd ] || echo "    - {name: ETCD_HEARTBEAT_INTERVAL, value: '200'}"
-      # kubeadm would wait 10 s or 20 for each that starts, with as much patience in all
+      # Detect startup sooner than the default 10 to 20 s, with the same total timeout.
       echo "    startupProbe: {initialDelaySeconds: 2, periodSeconds: 2, failureThreshold: 124}"
-      # kubelet would ask every second
+      # The default period is one second.
       [ $part = kube-controller-manager ] || echo "    readinessProbe: {periodSeconds: 5}"
     } > "$1/etc/lab/patches/$part.yaml"
   done
@@ -116,8 +116,8 @@ make_cgroups() {
     if on_cgroup_v2; then
       for f in /sys/fs/cgroup "$lab"; do sed 's/[^ ]*/+&/g' "$f/cgroup.controllers" > "$f/cgroup.subtree_control" || true; done
     fi
-    # Real hosts have processors of their own. By default all hosts together would weigh as much as one process of a browser or a build
-    # beside them, and lose their leaders and virtual addresses to it. Much more would starve the console.
+    # With the default CPU weight, a browser or a build starves the hosts, causing leader elections and VIP failovers. A much higher weight
+    # would starve Slipway.
     [ ! -f "$lab/cpu.shares" ] || echo 3072 > "$lab/cpu.shares"
     [ ! -f "$lab/cpu.weight" ] || echo 300 > "$lab/cpu.weight"
     mkdir -p "$d"
@@ -169,7 +169,7 @@ boot() {
   ) &
 }
 
-# sshd greets, and users other than root are let in as well
+# Succeeds when sshd responds and non-root logins are allowed.
 answers() {
   local line init
   { read -r -t 1 line < "/dev/tcp/$(address "$1")/22"; } 2> /dev/null || return 1

@@ -15,14 +15,14 @@ install_on_machine() { # PACKAGE...
   { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends -o DPkg::Lock::Timeout=300 "$@"; } < /dev/null > "$dir/doctor.log" 2>&1
 }
 
-# has FEATURE: yes, no, or unknown when this machine does not let us ask
+# FEATURE: prints yes, no, or unknown if it can't be tested.
 kernel_has() {
   case $1 in
     overlay) grep -qw overlay /proc/filesystems || modprobe -q overlay 2> /dev/null ;;
     br_netfilter) [ -d /proc/sys/net/bridge ] || modprobe -q br_netfilter 2> /dev/null ;;
     vxlan | bridge | veth)
       local kind=$1 type
-      # An id can be there once, and two commands may ask at the same time.
+      # Use the PID as the VXLAN ID, so that concurrent checks don't collide.
       case $kind in vxlan) type="vxlan id $$ dstport 0" ;; *) type=$kind ;; esac
       # shellcheck disable=SC2086
       ip link add "lp$$$kind" type $type 2> /dev/null && ip link del "lp$$$kind" ;;
@@ -67,7 +67,7 @@ doctor_quietly() { local out; out=$(doctor) || { echo "$out" >&2; die 'this mach
 
 on_cgroup_v2() { [ -f /sys/fs/cgroup/cgroup.controllers ]; }
 
-# A browser on this machine drops all that it is loading when the machine gets or loses an address, as with each new cable.
+# Chromium aborts its requests whenever this machine gains or loses an address, as it would with each new veth pair.
 no_link_local=net.ipv6.conf.default.addr_gen_mode
 
 machine_up() {
@@ -76,13 +76,13 @@ machine_up() {
   chmod 700 "$dir/keys"
   exec 9> "$shared/lock"
   flock 9
-  # another lab may have crashed on this network: only one with running hosts stands in the way
+  # Another lab on this network conflicts only if its hosts are running.
   for owner in "$shared"/lab-*; do
     [ -f "$owner" ] && [ "$owner" != "$shared/lab-$tag" ] || continue
     other=$(sed -n 2p "$owner")
     if [ -n "$(nspawns "${owner##*-}")" ]; then
       [ "$(sed -n 1p "$owner")" != "$net $br" ] || die "$net and $br belong to the lab in $other: set LAB_NET, or take that one down"
-    # without hosts for minutes: crashed. A younger one may be booting them, beside this one
+    # A lab without hosts for three minutes has crashed. A newer one may still be booting.
     elif [ -n "$(find "$owner" -mmin +3)" ]; then rm -f "$owner"; fi
   done
   if ! ls "$shared"/lab-* > /dev/null 2>&1 && [ ! -f "$shared/sysctl.before" ]; then
@@ -94,7 +94,7 @@ machine_up() {
   sysctl -eqw $no_link_local=1
   ip link show "$br" > /dev/null 2>&1 || ip link add "$br" type bridge
   ip addr replace "$net.1/24" dev "$br"
-  # for what the origins of lab/upstream lead to
+  # The address for redirect targets of lab/upstream.
   ip addr replace "$net.2/24" dev "$br"
   ip link set "$br" up
   echo "$net" > "$dir/net"
@@ -105,12 +105,12 @@ machine_up() {
 
 machine_down() {
   local c
-  # two labs that go at a time would both put the machine's settings back
+  # Lock, so that two labs don't both restore the machine's settings.
   mkdir -p "$shared"
   exec 9> "$shared/lock"
   flock 9
   for c in /sys/fs/cgroup/*/ /sys/fs/cgroup/; do rmdir "${c}lab-$tag" 2> /dev/null || true; done
-  # not ours: another lab's, or one that was never up
+  # Delete the bridge only if this lab created it and no other lab uses it.
   rm -f "$shared/lab-$tag"
   if [ -f "$dir/bridge" ] && ! grep -qsxF "$net $br" "$shared"/lab-*; then ip link del "$br" 2> /dev/null || true; fi
   rm -f "$dir/net" "$dir/bridge"

@@ -1,4 +1,4 @@
-# What the lab tells: to people (status) and to tests (plan).
+# Reports the lab's state: `status` for users, and `plan` for tests.
 
 status() {
   local n p json=''

@@ -1,12 +1,11 @@
-# Services that stand outside a cluster, for the checks that prove them by use: Debian's own packages on a lab host, each with a
-# right and some wrong configurations. lab/services/KIND runs on the host as root with the configuration as its first word; its
-# lines `# packages:` and `# configurations:` are read here.
+# External services for preflight probes: Debian packages on a lab host, with valid and invalid configurations. lab/services/KIND runs on
+# the host as root, with the configuration as its first argument. Its `# packages:` and `# configurations:` lines are read here.
 
 service_line() { sed -n "s/^# $2: //p" "$here/services/$1"; }   # KIND, KEY
 service_kinds() { find "$here/services" -maxdepth 1 -type f -printf '%f\n' | sort; }
 list_services() { local kind; for kind in $(service_kinds); do echo "$kind: $(service_line "$kind" configurations)"; done; }
 
-# The packages of a kind on the host, remembered by name so that they can go again. Nothing of them starts by itself.
+# Installs a service's packages without starting them, and records their names for removal.
 install_service() {
   local n=$1 kind=$2 base packages log=$dir/hosts/$1/service-$2.log
   [ ! -e "$dir/hosts/$n/root/var/lib/lab-services/$kind" ] || return 0
@@ -42,7 +41,7 @@ install_packages() {
     { tail -5 "$log" >&2; die "apt-get failed, see $log"; }
 }
 
-# Package, data and all.
+# Removes the packages and their data.
 remove_service() {
   local n=$1 kind=$2
   [ -e "$dir/hosts/$n/root/var/lib/lab-services/$kind" ] || return 0
@@ -58,7 +57,7 @@ exit 0
 I
 }
 
-# service NODE KIND CONFIG [WORD...]: what stood there of this kind goes before, data included
+# service NODE KIND CONFIG [ARGUMENT...]: replaces any existing service of this kind, including its data.
 service() {
   local n=$1 kind=${2:?which kind? see lab service} config=${3:?which configuration? see lab service}
   shift 2

@@ -23,7 +23,7 @@ vm_base() {
     mv "$t/parts/lib/modules/$version" "$t/root/usr/lib/modules/"
     mv "$t/parts/boot/vmlinuz-$version" "$t/kernel"
     install -D "$t/parts/boot/config-$version" "$t/root/boot/config-$version"
-    # Containers prove that the product installs these; here it would take minutes.
+    # Preinstalled, because it takes minutes under emulation. Container hosts test the package step.
     cp -r "$packages" "$t/root/packages"
     printf '#!/bin/sh\nexit 101\n' > "$t/root/usr/sbin/policy-rc.d"
     chmod 755 "$t/root/usr/sbin/policy-rc.d"
@@ -89,7 +89,7 @@ make_vm_disk() { # NODE VM-BASE
   echo "$2" > "$h/vm"
   rm -rf "${h:?}/root/usr"
   cp -a "$2/root/usr" "$h/root/usr"
-  # After each switch between processes QEMU looks up its translations anew: this leaves fewer than half of them.
+  # QEMU looks up its translated code again after each context switch. These settings more than halve the switches.
   printf 'w /sys/kernel/debug/sched/%s - - - - %s\n' features NO_WAKEUP_PREEMPTION min_granularity_ns 20000000 latency_ns 100000000 preempt none \
     > "$h/root/etc/tmpfiles.d/lab.conf"
   [ -z "${imported:-}" ] || cp -al "$imported"/* "$h/root/var/lib/"
@@ -103,7 +103,7 @@ make_vm_disk() { # NODE VM-BASE
   mv "$h/disk.new" "$h/disk"
 }
 
-# At random addresses each program would be translated anew at each start, and two processors would mostly wait for each other.
+# Address randomization would make QEMU retranslate each program at every start, and two virtual CPUs would mostly wait for each other.
 boot_vm() {
   local n=$1 h=$dir/hosts/$1 vm d security=
   vm=$(cat "$h/vm")

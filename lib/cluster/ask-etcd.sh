@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints the members of etcd and whether each votes. Runs on a control plane and changes nothing.
+# Prints the etcd members and their voting status. Read-only; runs on a control plane.
 : "${certificates?the folder with the certificates of etcd}"
 : "${addresses?of the planned members, separated by spaces}"
 
@@ -7,7 +7,7 @@ export LC_ALL=C
 code=0
 curl -s --noproxy '*' -o /dev/null -m 5 --cacert "$certificates"/ca.crt --cert "$certificates"/healthcheck-client.crt --key "$certificates"/healthcheck-client.key \
   "https://${addresses%% *}:2379/version" || code=$?
-# No curl, or it can't read the certificates: then nothing that follows would be etcd's answer.
+# These exit codes mean that curl or the certificates are missing, not that etcd is down.
 case $code in 26 | 58 | 77 | 127) echo "curl exited with code $code: the etcd certificates are missing from $certificates, or curl is not installed" >&2; exit 42 ;; esac
 . lib/runbook/kubernetes/etcd.sh
 ask() {
@@ -16,7 +16,7 @@ ask() {
 }
 for address in $addresses; do ask "$address" & done
 wait
-# Without a majority etcd lists no members: then the plan's are told.
+# Without quorum, etcd can't list its members, so the plan's addresses are used.
 for address in $addresses; do
   members=$(etcd_members "$address") || continue
   printf '%s\n' "$members" | while read -r id role started url; do echo "member $role $url"; done

@@ -37,7 +37,7 @@ if [ "$version" -ge 240 ]; then
   systemd-run --quiet --collect --unit="$unit" -p KillMode=control-group -p TimeoutStopSec=10 -p RuntimeMaxSec=${deadline/#0/infinity} \
     -p "ExecStopPost=/bin/bash $tmpfs/finish $folder $tmpfs" /bin/bash "$tmpfs/main" "$folder" "$tmpfs" 0 9>&- < /dev/null
 else
-  # systemd-run learnt ExecStopPost= and --collect later: the same as a unit file that a reboot removes
+  # Old versions of systemd-run lack ExecStopPost= and --collect, so use a unit file in /run.
   printf '[Service]\nType=simple\nKillMode=control-group\nTimeoutStopSec=10\nExecStart=/bin/bash %s %s %s %s\nExecStopPost=/bin/bash %s %s %s\n' \
     "$tmpfs/main" "$folder" "$tmpfs" "$deadline" "$tmpfs/finish" "$folder" "$tmpfs" > "/run/systemd/system/$unit" || exit 1
   systemctl daemon-reload && systemctl start "$unit" 9>&- < /dev/null

@@ -1,6 +1,6 @@
 #!/bin/bash
-# `list_disks` prints a line for each disk that could hold a storage: name, bytes, content, its paths with commas between, model.
-# The content is `empty`, `ceph` (of the cluster that this host is in) or `used`. What can't be read counts as used.
+# `list_disks` prints one line per candidate storage disk: name, bytes, content, comma-separated paths, model. The content is `empty`,
+# `ceph` (this cluster's) or `used`. An unreadable disk counts as used.
 
 ceph_stamp=/var/lib/slipway/stamps/ceph
 has_own_ceph() { cmp -s "$ceph_stamp" /etc/kubernetes/pki/ca.crt; }
@@ -9,7 +9,7 @@ content_of() {
   for part in "/sys/block/$1/$1"* "/sys/block/$1/holders/"*; do
     [ ! -e "$part" ] || { echo used; return; }
   done
-  # blkid knows Ceph's label only from util-linux 2.33 on, and says of a disk that it can't read the same as of an empty one
+  # blkid recognizes Ceph only since util-linux 2.33, and reports an unreadable disk as empty.
   head=$(timeout 2 od -An -N22 -tx1 -w22 "/dev/$1" 2> /dev/null) || head=
   case ${head// /} in
     '') echo used; return ;;
@@ -21,7 +21,7 @@ content_of() {
 list_disks() {
   local folder name sectors fixed link content model until=$((SECONDS + 6))
   local -A paths=()
-  # sdb may be another disk after the next boot; these stay
+  # Persistent paths: names such as sdb can change at boot.
   while read -r link name; do
     [[ $name == *\ * || $link == *,* ]] || paths[${name##*/}]+=$link,
   done < <(find /dev/disk/by-id /dev/disk/by-path -type l -printf '%p %l\n' 2> /dev/null | sort)
@@ -32,7 +32,7 @@ list_disks() {
     read -r sectors < "$folder/size" && [ "$sectors" -gt 0 ] || continue
     read -r fixed < "$folder/ro" && [ "$fixed" = 0 ] || continue
     read -r fixed < "$folder/removable" && [ "$fixed" = 0 ] || continue
-    # dead paths of a SAN would each take their time
+    # Limit the total time, because each dead SAN path waits for a timeout.
     content=used
     [ "$SECONDS" -ge "$until" ] || content=$(content_of "$name")
     model=

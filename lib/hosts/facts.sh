@@ -1,21 +1,21 @@
 #!/bin/bash
-# Everything about a host: sections that begin with `@@name`. It says when it is there and waits for a line before it reads the clock, so that
-# starting sudo and bash takes no part in the round trip. Each command may fail or be absent: its section is then empty, which means unknown.
-# Local file systems only and a limit on what may hang (a dead NFS server, a busy dbus).
+# Prints the host's facts in sections that start with `@@name`. It waits for a line of input before reading the clock, so that the round
+# trip excludes the startup of sudo and bash. A failed or missing command leaves its section empty, which means unknown. It reads only local
+# file systems, and sets timeouts on commands that can hang (a dead NFS server, a busy D-Bus).
 
 echo "@@go"; IFS= read -r _
-# milliseconds since 1970; bash knows them itself from 5.0 on
+# Unix time in milliseconds. EPOCHREALTIME requires bash 5.0.
 echo "@@clock"; if [ -n "${EPOCHREALTIME-}" ]; then now=${EPOCHREALTIME/./}; echo "${now%???}"; else date +%s%3N; fi
 . lib/hosts/readings.sh
 . lib/hosts/disks.sh
 . lib/hosts/firewalls.sh
 
-# programs that a check or a runbook asks about
+# Programs that checks and runbooks look for.
 tools='
   zstd tar curl conntrack socat iptables ip ss modprobe mount chronyc chronyd timedatectl keepalived
   containerd kubelet kubeadm kubectl helm crictl openssl systemctl swapoff apt-get dpkg dnf yum rpm
 '
-# what earlier installations leave behind
+# Files left by earlier installations.
 leftovers='
   /etc/kubernetes/admin.conf /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/* /var/lib/etcd/member
   /var/lib/kubelet/config.yaml /etc/cni/net.d/* /etc/rancher/rke2 /etc/rancher/k3s /var/lib/rancher

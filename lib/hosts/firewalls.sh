@@ -10,7 +10,7 @@ firewall_state() {
     if iptables -w -S ufw-user-input > /dev/null 2>&1; then echo running; else echo boot; fi
   fi
 }
-# `NAME STATE` for each that is on, and `admits ADDRESS…` for what Slipway has opened it to
+# Prints `NAME STATE` for each enabled firewall, and `admits ADDRESS…` for the addresses that Slipway has allowed.
 print_firewalls() {
   local name state
   for name in firewalld ufw; do

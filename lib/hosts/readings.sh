@@ -1,26 +1,25 @@
 #!/bin/bash
-# What several scripts read of a host (bash 4.2 and later). Each function `see_…` reads at its first call and leaves it in variables for later
-# ones of the same shell. Where a program would tell what a file of the kernel's says, the file is read: a fork and an exec cost more than most
-# of what is asked here. Nothing is written, nothing is printed.
+# Shared, read-only host queries (bash 4.2 or later). Each `see_…` function caches its result in a variable. They read kernel files where
+# possible, because starting a program costs more than most of these queries.
 
-# all that is kept
+# The cache variables.
 readings=(
   release node machine cpus processes addresses routes zone_link listening virtualization manager
   unit_states unit_folders asked_units filesystem_rows filesystems_head asked_folders clock_synchronized
 )
 unset "${readings[@]}"
-# as long as it may take systemd to answer, where it listens to that
+# Ignored by older versions of systemd.
 export SYSTEMD_BUS_TIMEOUT=5s
 
-# units that facts or a check ask about: systemd is asked once, about those that may be there
+# Units that facts and checks need, fetched in a single systemctl call.
 known_units='
   chronyd.service chrony.service systemd-timesyncd.service ntpd.service ntp.service ntpsec.service
   openntpd.service docker.service crio.service containerd.service kubelet.service etcd.service
   keepalived.service k3s.service k3s-agent.service rke2-server.service rke2-agent.service
   firewalld.service ufw.service NetworkManager.service nm-cloud-setup.service
 '
-# systemd.unit(5), "Unit File Load Path"; those of a running manager below /run come and go with what they describe.
-# What still runs after its file was removed has processes, and so a cgroup: of v2, v1 and both at once
+# See "Unit File Load Path" in systemd.unit(5). The cgroup folders (v2, v1 and hybrid) reveal units that still run after their file was
+# removed.
 unit_places='
   /etc/systemd/system.control /run/systemd/system.control /run/systemd/transient
   /run/systemd/generator.early /etc/systemd/system /etc/systemd/system.attached /run/systemd/system
@@ -30,13 +29,13 @@ unit_places='
   /sys/fs/cgroup/unified/system.slice
 '
 
-# $release: of the kernel
+# $release: the kernel release
 see_release() { [ -n "${release-}" ] || IFS= read -r release < /proc/sys/kernel/osrelease; }
 # $node: the host's name
 see_node() { [ -n "${node-}" ] || IFS= read -r node < /proc/sys/kernel/hostname; }
 # $machine: as uname -m
 see_machine() { [ -n "${machine-}" ] || machine=$(uname -m); }
-# $cpus: online
+# $cpus: the number of online CPUs
 see_cpus() {
   [ -z "${cpus-}" ] || return 0
   local online range first last
@@ -45,9 +44,9 @@ see_cpus() {
   local IFS=,
   for range in $online; do first=${range%-*} last=${range#*-}; cpus=$((cpus + last - first + 1)); done
 }
-# FILE: prints it
+# Like cat FILE, without starting a process.
 print_file() { local line; while IFS= read -r line || [ -n "$line" ]; do printf '%s\n' "$line"; done < "$1"; }
-# os-release, and as one more line of it the package manager, where the host has only one
+# Prints os-release, plus a line for the package manager if the host has exactly one.
 print_os() {
   local managers=
   if [ -r /etc/os-release ]; then print_file /etc/os-release; else print_file /usr/lib/os-release; fi
@@ -55,20 +54,20 @@ print_os() {
   if [ -x /usr/bin/dnf ] || [ -x /usr/bin/yum ]; then managers+=dnf; fi
   echo "SLIPWAY_MANAGER=$managers"
 }
-# $processes: `PID NAME` for each, names as the kernel has them, 15 characters
+# $processes: one `PID NAME` line per process. The kernel truncates names to 15 characters.
 see_processes() {
   [ -z "${processes-}" ] || return 0
   local comm name
-  # one that is gone by now complains
+  # Ignore processes that exit during the loop.
   { for comm in /proc/[0-9]*/comm; do
     IFS= read -r name < "$comm" || continue
     comm=${comm#/proc/}
     processes+="${comm%/comm} $name"$'\n'
   done; } 2> /dev/null
 }
-# $addresses: a line for each
+# $addresses: one line per IP address
 see_addresses() { [ -n "${addresses-}" ] || addresses=$(ip -o addr show 2>/dev/null); }
-# $routes: the default ones of the main table, as ip writes them; false when no tool says
+# $routes: the main table's default routes, in the format of `ip route`. Fails if they can't be read.
 see_routes() {
   [ -z "${routes+x}" ] || return 0
   [ -r /proc/net/route ] || return 1
@@ -76,32 +75,32 @@ see_routes() {
   routes=
   while read -r interface destination gateway _ _ _ _ mask _; do
     if [ "$destination$mask" != 0000000000000000 ] || [ "$interface" = '*' ]; then continue; fi
-    # hexadecimal, as the processor has them in memory
+    # The address is hexadecimal, in host byte order.
     printf -v via 'via %d.%d.%d.%d ' "0x${gateway:6:2}" "0x${gateway:4:2}" "0x${gateway:2:2}" "0x${gateway:0:2}"
     [ "$gateway" != 00000000 ] || via=
     routes+="default ${via}dev $interface"$'\n'
   done < /proc/net/route
 }
-# $zone_link: where /etc/localtime points to; '' where it is no link
+# $zone_link: the target of /etc/localtime, or empty if it isn't a symlink
 see_zone_link() { [ -n "${zone_link+x}" ] || zone_link=$(readlink /etc/localtime); }
-# $listening: sockets with their processes; false when no tool says
+# $listening: listening sockets and their processes. Fails if they can't be read.
 see_listening() { [ -n "${listening+x}" ] || listening=$(ss -H -lntup 2>/dev/null) || { unset listening; return 1; }; }
 # $virtualization: as systemd-detect-virt
 see_virtualization() {
   [ -z "${virtualization-}" ] || return 0
-  # systemd leaves there what it has found, and that goes first
+  # systemd records the container type here. It takes precedence over the hypervisor.
   if [ -s /run/systemd/container ]; then read -r virtualization < /run/systemd/container || [ -n "$virtualization" ]
   else virtualization=$(systemd-detect-virt 2>/dev/null); fi
 }
 # $manager: systemd's own properties
 see_manager() { [ -n "${manager-}" ] || manager=$(systemctl show -p Version -p Environment 2>/dev/null); }
-# UNIT: whether it may be there
+# UNIT: succeeds if it has a unit file or a cgroup.
 may_have_unit() {
   local folder
   if [ -z "${unit_folders+x}" ]; then
     unit_folders=()
     for folder in $unit_places; do
-      # /lib is /usr/lib on all but old ones
+      # On most systems, /lib is a symlink to /usr/lib.
       if [ -d "$folder" ] && ! { [ "$folder" = /lib/systemd/system ] && [ -L /lib ]; }; then unit_folders+=("$folder"); fi
     done
   fi
@@ -110,7 +109,7 @@ may_have_unit() {
   done
   return 1
 }
-# UNIT…: unit_states, a block of LoadState, ActiveState and UnitFileState for each; systemd isn't asked about what has neither a file nor a process
+# UNIT…: caches LoadState, ActiveState and UnitFileState in unit_states. Queries only units that have a file or a cgroup.
 see_units() {
   local unit line at=0 wanted=()
   declare -gA unit_states
@@ -130,7 +129,7 @@ see_units() {
     done <<< "$(systemctl show -p LoadState -p ActiveState -p UnitFileState "${wanted[@]}" 2>/dev/null)"
   fi
 }
-# UNIT…: their blocks; false when systemd didn't say
+# UNIT…: prints their properties. Fails if systemd didn't respond.
 print_units() {
   local unit
   see_units "$@"
@@ -139,7 +138,7 @@ print_units() {
     printf '%s\n\n' "${unit_states[$unit]%$'\n'}"
   done
 }
-# NAME LOAD ACTIVE for each that is there
+# Prints NAME LOAD ACTIVE for each existing unit.
 print_unit_states() {
   local folder unit load active _
   see_units
@@ -153,7 +152,7 @@ print_unit_states() {
     [ "$load" = LoadState=not-found ] || echo "$unit ${load#*=} ${active#*=}"
   done
 }
-# FOLDER…: filesystem_rows, what df says by folder. df asks only about the file systems of its arguments: a dead NFS server elsewhere doesn't hold it
+# FOLDER…: caches df rows in filesystem_rows. df gets explicit paths, so that an unrelated dead NFS mount can't block it.
 see_filesystems() {
   local folder rows line at=0 wanted=()
   declare -gA filesystem_rows
@@ -168,23 +167,23 @@ see_filesystems() {
       if [ $at = 0 ]; then filesystems_head=$line; else filesystem_rows[${wanted[at - 1]}]=$line; fi
       at=$((at + 1))
     done <<< "$rows"
-    # one without an answer would give the next one's to it
+    # If a row is missing, the others can't be matched to their folders.
     [ $at = $((${#wanted[@]} + 1)) ] || for folder in "${wanted[@]}"; do filesystem_rows[$folder]=; done
   fi
 }
-# FOLDER…: a row of df for each, of itself or the nearest one above that exists
+# FOLDER…: prints the df row of each folder, or of its nearest existing ancestor.
 print_filesystems() {
   local folder
   see_filesystems "$@"
   printf '%s\n' "$filesystems_head"
   for folder in "$@"; do nearest_folder "$folder"; printf '%s\n' "${filesystem_rows[$nearest]}"; done
 }
-# FOLDER: $nearest
+# FOLDER: sets $nearest to the folder or its nearest existing ancestor.
 nearest_folder() {
   nearest=$1
   until [ -e "$nearest" ]; do nearest=${nearest%/*}; [ -n "$nearest" ] || nearest=/; done
 }
-# $clock_synchronized, yes or no: whether the kernel's clock is kept
+# $clock_synchronized: yes or no, according to the kernel
 see_clock() {
   [ -z "${clock_synchronized-}" ] || return 0
   local line

@@ -12,11 +12,11 @@ exec 2> /dev/null
 for place in /run /dev/shm /tmp /var/tmp ''; do
   if [ -z "$place" ]; then printf 'slipway %s nowhere\n' "$nonce"; exit; fi
   file=$place/slipway-preflight.$nonce
-  # a file system may be full and still take a name
+  # Write data, because a full file system may still allow creating an empty file.
   if { printf "%${most}s" '' > "$file"; }; then break; fi
   rm -f "$file"
 done
-# what several of them ask for
+# Cache the readings that several checks use.
 see_processes; see_filesystems; see_virtualization
 outs=() errs=() ends=()
 for slot in {0..3}; do
@@ -24,7 +24,7 @@ for slot in {0..3}; do
   outs+=("/proc/self/fd/$out") errs+=("/proc/self/fd/$err") ends+=("$end")
 done
 rm -f "$file" "$file".*
-# pipes as counters: a process that reads a byte has a free pair of files, or the word
+# Pipes as semaphores: `free` holds the unused output slots, and `word` is the lock for stdout.
 exec {free}<> <(:) {word}<> <(:)
 printf 0123 >&"$free"
 printf . >&"$word"
@@ -37,11 +37,11 @@ for name in $(compgen -v -X '[!a-z]*'); do [[ $shared == *[[:space:]]"$name"[[:s
 # milliseconds
 see_now() { IFS=' ' read -r now _ < /proc/uptime; now=$((10#${now/./} * 10)); }
 
-# WORD…: tells it as it is
+# TEXT…: prints it while holding the stdout lock.
 tell() {
   local _
   read -r -N 1 -u "$word" _
-  # no process listens any more
+  # Exit if the reader has disconnected.
   printf %s "$@" || kill $$
   printf . >&"$word"
 }
@@ -51,7 +51,7 @@ answer() {
   out=${outs[$1]} err=${errs[$1]} end=${ends[$1]}
   see_now; began=$now
   trap 'kill -KILL -- "-$!"; exit' TERM
-  # a flood ends here and not in the host's memory; package managers write caches of tens of MiB
+  # Limit the file size, so that runaway output can't fill memory. Package caches need tens of MiB.
   ulimit -S -c 0 -f 65536
   set -m
   {
@@ -73,7 +73,7 @@ answer() {
   printf %s "$1" >&"$free"
 }
 
-# NUMBER SECONDS TOOLS SCRIPT: begins it as soon as there is room
+# NUMBER SECONDS TOOLS SCRIPT: starts the check when a slot is free.
 check() {
   for tool in $3; do
     type -P "$tool" > /dev/null || { tell "slipway $nonce tool $1 $tool"$'\n'; return; }

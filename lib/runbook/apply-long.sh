@@ -1,6 +1,6 @@
 #!/bin/bash
-# `apply_long ARGUMENTS…` is kubectl apply for manifests that take many seconds. The API's address may move meanwhile, as when its host is too busy to
-# answer: what broke off by that is applied again.
+# `apply_long ARGUMENTS…` runs kubectl apply for large manifests. It retries after connection errors, because the virtual IP may move
+# meanwhile.
 apply_long() {
   local input='' said try broke='connection (lost|reset|refused)|unexpected EOF|i/o timeout|etcdserver: (leader changed|request timed out)'
   [[ " $* " != *' -f - '* ]] || input=$(cat)

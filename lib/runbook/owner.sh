@@ -1,9 +1,8 @@
 #!/bin/bash
-# Who began something on a host (lib/runbook/owner.ts): `mine MARKER` when this plan has, `namesake MARKER` when a plan of the same name and
-# another id has.
-#
-# Where one side knows no id the name decides: what an older Slipway began must stay repeatable after an upgrade, and the preflight, which stands
-# before, looks at what the console has run and stops what it can't be sure of (lib/preflight/checks/ownership.sh).
+# Ownership markers (lib/runbook/owner.ts). `mine MARKER` succeeds if this plan wrote it, and `namesake MARKER` if a plan with the same name
+# but another ID did.
+# If either ID is unknown, only names are compared, so that runs of older releases can be resumed. Preflight blocks ambiguous cases using
+# the run history (lib/preflight/checks/ownership.sh).
 : "${plan?the name of this plan}"
 : "${plan_id?its id, or empty}"
 
@@ -14,9 +13,9 @@ namesake() { whose "$1"; [ -n "$owner_id" ] && [ -n "$plan_id" ] && [ "$owner_id
 cluster_marker() { if [ "$1/join-begun" -nt "$1/kubeadm-init-begun" ]; then echo "$1/join-begun"; else echo "$1/kubeadm-init-begun"; fi; }
 # FILE SECONDS: it is from before this plan's last install. Earlier releases let a renamed or copied plan take a cluster over without updating the marker.
 taken_over() { [ -e "$1" ] && [ "$(stat -c %Y "$1")" -lt "$2" ]; }
-# MARKER: this plan begins something here
+# MARKER: records this plan as the owner.
 mark() { printf '%s\n' "$plan" ${plan_id:+"$plan_id"} > "$1"; }
-# MARKER: ends the step when what is on this host isn't this plan's
+# MARKER: fails the step unless this plan is the owner.
 only_mine() {
   if namesake "$1"; then
     echo "This host belongs to the cluster of another plan named $owner (id $owner_id, not $plan_id). To use the host in this plan, uninstall that cluster or run kubeadm reset on the host." >&2

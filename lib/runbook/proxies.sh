@@ -1,6 +1,6 @@
 #!/bin/bash
-# `host_proxies` exports the host's proxies, for a script that asks something outside of the site. A session gets them from /etc/environment by
-# PAM, a service of systemd doesn't. What is set already stays.
+# `host_proxies` exports the proxy settings from /etc/environment, without overriding existing variables. PAM loads them for sessions, but
+# not for systemd services.
 host_proxies() {
   local line name value
   while IFS= read -r line; do

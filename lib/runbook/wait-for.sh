@@ -1,6 +1,6 @@
 #!/bin/bash
-# `wait_for SECONDS WHAT COMMAND…` asks three times a second, and once a second when it takes long: each kubectl takes processor time from what is awaited.
-# COMMAND prints the state that it sees, and the last one is in the error.
+# `wait_for SECONDS WHAT COMMAND…` polls three times a second, then once a second to save CPU. A timeout error includes the last output of
+# COMMAND.
 
 # Nodes that lack disk, memory or process numbers take no pods, whatever it is that was waited for: `node1 DiskPressure=True`.
 under_pressure() {

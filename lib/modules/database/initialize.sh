@@ -1,5 +1,5 @@
 #!/bin/bash
-# In the container of MySQL: an empty database where `folder` has none, and the folder of its socket.
+# Runs in the MySQL container. Creates the socket folder, and initializes a database if `folder` has none.
 # shellcheck disable=SC2154
 trap 'exit 0' TERM # the first process of a container would ignore it, and then start MySQL
 if [ ! -d $folder/data ]; then

@@ -90,7 +90,7 @@ kubectl apply -f ${secret}
 ${apply}`,
     verify: `${state}
 ${waitFor}
-# a new member copies all data first, then the others start again one by one
+# A new member clones the data first. The others then restart one at a time.
 wait_for 1800 '${own.called}' as_wanted
 as_wanted${pinned}`,
     outputs: [

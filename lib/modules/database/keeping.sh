@@ -1,5 +1,6 @@
 #!/bin/bash
-# What a keeper begins with. `mine STATEMENTS [SECONDS]` asks the MySQL beside it, `ask ADDRESS STATEMENTS` that of another host; `said` is the folder that role.sh reads.
+# Common code of the keeper sidecars. `mine STATEMENTS [SECONDS]` queries the local MySQL, and `ask ADDRESS STATEMENTS` a peer. `said` is
+# the status folder that role.sh reads.
 # shellcheck disable=SC2034
 set -u
 # the first process of a container ends only where it says so

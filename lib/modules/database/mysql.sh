@@ -1,5 +1,5 @@
 #!/bin/bash
-# Functions of bash that ask the servers of MySQL in the cluster, by kubectl.
+# Queries the in-cluster MySQL servers through kubectl.
 . lib/runbook/last-warning.sh
 pods() { kubectl -n slipway-database get pods -l app=mysql --field-selector status.phase=Running -o 'jsonpath={range .items[*]}{.metadata.name}{"\n"}{end}'; }
 sql() { # POD: statements on standard input, as the administrator
@@ -24,7 +24,7 @@ grouped() { # COUNT: that many members are online
   for pod in $(pods); do
     found=$(sql "$pod" 2> /dev/null <<< "SELECT SUM(member_state = 'ONLINE') FROM performance_schema.replication_group_members") || continue
     [ "$found" != "$1" ] || { echo "$1 MySQL group members are online"; return; }
-    # one that is outside the group sees no member
+    # A server outside the group reports no members.
     [[ ! $found =~ ^[0-9]+$ ]] || most=$((found > most ? found : most))
   done
   echo "$most of $1 MySQL group members are online $(last_warning slipway-database)"

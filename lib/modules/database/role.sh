@@ -1,7 +1,6 @@
 #!/bin/bash
-# Tells proxies over HTTP whether the MySQL of this host is the one that writes: 200, or 503; and at /online kubelet whether it does its part, for
-# which a command in the container would cost far more processor time. The keeper beside it leaves both answers in files.
-# ROLE_PORT: where it listens
+# Serves MySQL's status on ROLE_PORT, from files that the keeper writes. `/` returns 200 on the primary and 503 elsewhere. `/online` is the
+# readiness probe; an exec probe would use far more CPU.
 exec perl -MIO::Socket::INET -e '
   my $server = IO::Socket::INET->new(LocalPort => $ENV{ROLE_PORT}, Listen => 128, ReuseAddr => 1) or die "port $ENV{ROLE_PORT}: $!\n";
   $SIG{ALRM} = sub { die };

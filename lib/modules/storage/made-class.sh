@@ -5,7 +5,7 @@
 : "${class_provisioner?its provisioner}"
 : "${class_sum?the SHA-256 of its manifest}"
 
-class_is() { # whose it is, and of which text
+class_is() { # compares the provisioner and the manifest checksum
   local provisioner sum
   provisioner=$(kubectl get storageclass "$class_name" --ignore-not-found -o 'jsonpath={.provisioner}') || return 2
   case $provisioner in

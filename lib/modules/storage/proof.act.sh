@@ -18,13 +18,13 @@ bound() {
   phase=$(kubectl -n "$namespace" get persistentvolumeclaim proof -o 'jsonpath={.status.phase}') || return 1
   [ "$phase" = Bound ] || { echo "the claim is $phase $(last_warning "$namespace")"; return 1; }
 }
-done_in() { # POD: on which node, and how far it is
+done_in() { # POD: checks that it has completed, and prints its node and status
   local phase
   phase=$(kubectl -n "$namespace" get pod "$1" -o 'jsonpath={.status.phase}') || return 1
   [ "$phase" != Failed ] || { echo "pod $1 failed: $(kubectl -n "$namespace" logs "$1" -c proof 2>&1 | tail -n 1)"; return 1; }
   [ "$phase" = Running ] || { echo "pod $1 is $phase $(last_warning "$namespace" "involvedObject.name=$1")"; return 1; }
 }
-start() { # POD NODE WHAT: without & and |, which sed would take for its own
+start() { # POD NODE COMMAND: the command must not contain & or |, which are special to sed
   sed -e "s|@NAME@|$1|" -e "s|@NODE@|$2|" -e "s|@IMAGE@|$image|" -e "s|@DO@|$3|" "$folder"/pod.yaml | kubectl apply -f - >/dev/null
 }
 kubectl apply -f "$folder"/claim.yaml >/dev/null
@@ -42,7 +42,7 @@ while read -r node; do
   count=$((count + 1))
   start "reader-$count" "$node" 'grep -qx slipway-storage-proof /data/proof' </dev/null
 done <<< "$readers"
-# they began together, and share their time
+# The readers run in parallel, so they share one deadline.
 count=0 readers_until=$((SECONDS + 300))
 while read -r node; do
   count=$((count + 1))

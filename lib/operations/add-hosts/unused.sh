@@ -1,5 +1,5 @@
 #!/bin/bash
-# `unused`: 0 when this host has no Kubernetes and no containers of others. The steps after it replace containerd and its configuration.
+# `unused` succeeds if the host has no Kubernetes and no other containers. Later steps replace containerd and its configuration.
 . lib/runbook/owner.sh
 
 unused() {

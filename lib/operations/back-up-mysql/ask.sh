@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints what the member that is copied answers. The backup is made afterwards: it has at least the transactions that this names.
+# Runs a query on the member to back up. The dump starts later, so it contains at least the reported transactions.
 : "${question?a SELECT of one value}"
 . lib/operations/back-up-mysql/member.sh
 

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Prints a backup of MySQL, its SHA-256 in the last 32 bytes. It has passwords' hashes and all that Rainbond knows, so it never touches this host's disk.
+# Streams a MySQL backup, followed by its SHA-256 (32 bytes). It contains password hashes and Rainbond's data, so it is never written to
+# this host's disk.
 : "${dump?what runs beside a member and prints it}"
 . lib/operations/back-up-mysql/member.sh
 

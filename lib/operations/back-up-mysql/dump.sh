@@ -1,14 +1,14 @@
 #!/bin/bash
-# Runs beside a member of MySQL. Prints, compressed, the statements that bring back all databases and accounts as they are at one moment, then
-# the SHA-256 of what it printed in 32 bytes. Nothing of it touches a disk.
+# Runs in a MySQL pod. Streams a consistent, compressed dump of all databases and accounts, followed by its SHA-256 (32 bytes). Writes
+# nothing to disk.
 : "${end?the last line of the statements}"
 set -euo pipefail
-# without it what runs in $( ) goes on after a mistake, and a copy that broke off would get its last line
+# Otherwise errors inside $( ) are ignored, and a truncated dump would get the completion marker.
 shopt -s inherit_errexit
 options=(--no-defaults -S /run/mysqld/mysqld.sock -u root --default-character-set=utf8mb4)
 ask() { mysql "${options[@]}" -N --raw "$@"; }
 
-# Everything that is committed now is in it, though this member may lag behind; and no table changes its form meanwhile, which would end the copy.
+# Wait until this member has applied all committed transactions, and block DDL, which would abort the dump.
 coproc holder { ask --unbuffered 2>&1; }
 cat >&"${holder[1]}" << 'SQL'
 -- a member outside its group has nothing to wait for, and may refuse BEFORE
@@ -30,7 +30,7 @@ accounts() {
   local names
   names=$(ask -e "SELECT CONCAT(QUOTE(user), '@', QUOTE(host)) FROM mysql.user WHERE user NOT LIKE 'mysql.%' AND user NOT IN ('root', 'replication') ORDER BY user, host")
   [ -n "$names" ] || return 0
-  # One that is there already keeps its password: what signs in with it now has to do so afterwards.
+  # Existing accounts keep their passwords, so that current clients still work after a restore.
   { echo 'SET SESSION print_identified_with_as_hex = ON;'; sed 's/.*/SHOW CREATE USER &;/' <<< "$names"; } | ask | sed 's/^CREATE USER /&IF NOT EXISTS /; s/$/;/'
   sed 's/.*/SHOW GRANTS FOR &;/' <<< "$names" | ask | sed 's/$/;/'
 }
@@ -39,7 +39,7 @@ statements() {
   databases=$(ask -e "SELECT schema_name FROM information_schema.schemata WHERE schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') ORDER BY schema_name")
   [ -n "$databases" ] || { echo 'This MySQL server has no databases to back up' >&2; return 1; }
   mapfile -t databases <<< "$databases"
-  # A member that only reads has every event switched off, and would say so to the one that loads it.
+  # Replicas report all events as disabled. The restored server must not inherit that.
   mysqldump "${options[@]}" --single-transaction --set-gtid-purged=OFF --no-tablespaces --routines --events --add-drop-database --skip-add-locks \
     --max-allowed-packet=1G --databases "${databases[@]}" |
     sed '/^\/\*!50106 CREATE\*\/ .* EVENT /s/ DISABLE ON \(REPLICA\|SLAVE\) / ENABLE /'

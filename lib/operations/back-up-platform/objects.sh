@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints the cluster's objects as one JSON list, without those that only describe the moment or the old hosts.
+# Prints the cluster's objects as one JSON list, except transient and host-specific ones.
 skipped='^(events|pods|replicasets|controllerrevisions|jobs|leases|endpointslices|nodes|csinodes|csistoragecapacities|volumeattachments|certificatesigningrequests|ipaddresses)(\.(apps|batch|[a-z]+\.k8s\.io))?$|\.(longhorn\.io|rook\.io)$'
 
 # An aggregated API that is down, such as metrics-server, fails the discovery. It stores no objects here.

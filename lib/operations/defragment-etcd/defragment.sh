@@ -1,12 +1,12 @@
 #!/bin/bash
-# Defragments etcd one member at a time, the leader last: a member answers nothing meanwhile. The others have to vote before each. A full database is compacted
-# first: the API server, which does it every few minutes, has to write for that.
+# Defragments etcd one member at a time, the leader last, because a member is unresponsive meanwhile. The others must be healthy first. A
+# full database is compacted beforehand, because the API server's periodic compaction needs a write.
 : "${addresses?of all members, with spaces between; empty where others run etcd}"
 . lib/runbook/wait-for.sh
 . lib/runbook/kubernetes/etcd.sh
 addresses=${addresses:-$(etcd_servers)}
 
-number() { # ADDRESS FIELD: of what that member says of itself
+number() { # ADDRESS FIELD: prints a number from the member's status
   etcd_ask "$1" maintenance/status '{}' | grep -o "\"$2\":\"[0-9]*\"" | head -n 1 | cut -d'"' -f4
 }
 all_vote() {
@@ -19,7 +19,7 @@ slowly() { # ADDRESS PATH BODY; a gigabyte takes about ten seconds
 full() { # members that refuse writes because their database is full
   etcd_ask "$asked" maintenance/alarm '{"action":"GET"}' | { grep -oE '"memberID":"[0-9]+", ?"alarm":"NOSPACE"' || true; } | cut -d'"' -f4
 }
-next_of() { # ADDRESS…: the first that doesn't lead; the leader when it is the last
+next_of() { # ADDRESS…: prints the first follower, or the leader if no follower is left
   local address
   for address; do
     if [ "$(number "$address" member_id)" != "$(number "$address" leader)" ]; then echo "$address"; return 0; fi

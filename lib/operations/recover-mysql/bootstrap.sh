@@ -42,7 +42,7 @@ done
 random=$(< /proc/sys/kernel/random/uuid)
 marker=$marker_prefix${random:${#marker_prefix}}:1
 for node in $seed $followers; do query "$(pod_on "$node")" "SET GLOBAL gtid_purged = '+$marker'" 60; done
-# One that returned just now may have compared transactions before the marker was set.
+# A member that has just returned may have compared transactions before the marker was set.
 still_missing
 
 echo "Bootstrapping the group on $seed with GTID set $newest"

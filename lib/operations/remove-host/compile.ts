@@ -349,7 +349,7 @@ function clean(plan: Plan, host: PlanHost, data: string): Draft {
     host: host.name,
     phase: 'remove-host',
     observe: `[ ! -e ${kubeletKubeconfig} ] && [ -z "$(ls -A ${manifests} 2> /dev/null)" ]${member && ` && [ ! -e ${member} ]`} || exit 1
-# the last that is removed
+# This is deleted last, so its absence means that the cleanup finished.
 ! grep -q '^# slipway begin$' /etc/hosts || [ "$(sed -n '/^# slipway begin$/,/^# slipway end$/p' /etc/hosts | grep -vc '^#')" -le 1 ] || exit 1`,
     act: script('clean', { data, name: host.name, prefixes: clusterChains().join('|') }),
     verify: `for path in ${kubeletKubeconfig} ${manifests}/etcd.yaml ${member}; do
@@ -371,7 +371,7 @@ function removeNode(host: PlanHost, runner: PlanHost): Draft {
     observe: `${look}
 [ -z "$node" ] || exit 1`,
     act: `kubectl delete node ${quote(host.name)} --ignore-not-found --timeout=60s
-# Kubernetes would do the same a minute later, and StatefulSets go on only then
+# Kubernetes would delete these pods a minute later, and StatefulSets wait for that.
 kubectl delete pods --all-namespaces --field-selector ${quote(`spec.nodeName=${host.name}`)} --force --grace-period=0 --wait=false 2> /dev/null || true`,
     verify: `${look}
 [ -z "$node" ] || { echo "$node still exists" >&2; exit 1; }

@@ -10,12 +10,12 @@ evict() { # NAMESPACE NAME
   printf '{"apiVersion":"policy/v1","kind":"Eviction","metadata":{"namespace":"%s","name":"%s"}}' "$1" "$2" |
     kubectl create --raw "/api/v1/namespaces/$1/pods/$2/eviction" -f - 2>&1
 }
-budgets() { # NAMESPACE: those that allow nothing now
+budgets() { # NAMESPACE: prints the PodDisruptionBudgets that currently allow no disruption
   kubectl -n "$1" get poddisruptionbudgets -o 'go-template={{range .items}}{{.metadata.name}} {{.status.disruptionsAllowed}} {{.status.currentHealthy}} {{.status.desiredHealthy}}{{"\n"}}{{end}}' < /dev/null |
     awk '$2 == 0 { printf "%s%s (%s pods healthy, %s needed)", (found++ ? ", " : ""), $1, $3, $4 }'
 }
-# NAMESPACE NAME: the pod is under a budget of Slipway's own, and waiting won't help: its sibling has no node to go to, or has had three minutes to start.
-# These budgets only keep replicas from stopping together. They must not stop an upgrade of a small or full cluster.
+# NAMESPACE NAME: succeeds if one of Slipway's own budgets blocks the pod, and the other replica is unschedulable or has had three minutes
+# to start. These budgets must not block the upgrade of a small or full cluster.
 own_budget_yields() {
   local selectors selector pods
   selectors=$(kubectl -n "$1" get poddisruptionbudgets -l app.kubernetes.io/managed-by=slipway -o 'jsonpath={.items[*].metadata.annotations.slipway\.io/pods}' < /dev/null) || return 1
@@ -50,7 +50,7 @@ empty() {
       *) held="$held${held:+; }$namespace/$name: $said" ;;
     esac
   done <<< "$pods"
-  # the API is not asked more often than kubectl drain would
+  # Limit the rate of eviction requests.
   sleep 2
   if [ -n "$held" ]; then echo "$held"; else echo "terminating:$ending"; fi
   return 1

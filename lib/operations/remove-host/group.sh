@@ -1,12 +1,12 @@
 #!/bin/bash
-# `can_be_spared`: the group of a service goes on without a node. `has_left`: the node has no member of it.
+# `can_be_spared` checks that a replicated service survives without the node. `has_left` checks that the node runs none of its members.
 : "${service?its name}"
 : "${namespace?of its pods}"
 : "${app?their label}"
 : "${node?that leaves}"
 : "${others?nodes of the other members}"
 
-members() { # NODE=True for each that is in the group
+members() { # prints NODE=True for each ready member
   kubectl -n "$namespace" get pods -l "app=$app" -o 'jsonpath={range .items[*]} {.spec.nodeName}={.status.conditions[?(@.type=="Ready")].status} {end}'
 }
 can_be_spared() {

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `member_of ADDRESS`: the line that etcd has of that host, or nothing; `others_vote ADDRESS`: whether the members without it are a majority of their own.
+# `member_of ADDRESS` prints the host's etcd member, if any. `others_vote ADDRESS` checks that the remaining members have quorum.
 : "${own?the address of a member of etcd that stays; empty where none is asked}"
 . lib/runbook/kubernetes/etcd.sh
 

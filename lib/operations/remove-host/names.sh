@@ -1,6 +1,6 @@
 #!/bin/bash
-# `without_host FILE`: a file of host names as it is without the host that leaves. goodrain.me, where that host served it, leads to the next gateway: Rainbond's operator only
-# adds lines, and the first one counts.
+# `without_host FILE` prints a hosts file without the removed host. If goodrain.me pointed to it, it now points to the next gateway:
+# Rainbond's operator only appends lines, and the first match wins.
 : "${address?of the host that leaves}"
 : "${node?its name}"
 : "${gateway?the address of the next gateway, or empty}"

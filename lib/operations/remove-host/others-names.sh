@@ -1,12 +1,12 @@
 #!/bin/bash
-# The host that leaves is forgotten in /etc/hosts, and in the copy of its block that an install compares.
+# Removes the host from /etc/hosts, and from the saved block that an install compares it with.
 . lib/operations/remove-host/names.sh
 
 for file in /etc/hosts /var/lib/slipway/hosts; do
   [ -f "$file" ] || continue
   without_host "$file" > /var/lib/slipway/hosts.new
   diff "$file" /var/lib/slipway/hosts.new || true
-  # the same file: a container's is mounted
+  # Write in place, because /etc/hosts may be a bind mount.
   cat /var/lib/slipway/hosts.new > "$file"
 done
 rm -f /var/lib/slipway/hosts.new

@@ -1,7 +1,6 @@
 #!/bin/bash
-# `pods_here`: the pods that have to leave a node, a line each: NAMESPACE NAME ending|PHASE KIND, where KIND makes the pod again. Pods of DaemonSets and
-# static pods (of kind Node) belong to the node. So does what a controller has put there since the node was cordoned: it tolerates that, as Rainbond's
-# gateway does, and would come back after each eviction.
+# `pods_here` prints NAMESPACE NAME ending|PHASE OWNER-KIND for each pod to evict. It skips DaemonSet pods, static pods, and pods that a
+# controller scheduled after the cordon, such as Rainbond's gateway, which would return after each eviction.
 : "${node?that they run on}"
 
 pods_here() {

@@ -1,5 +1,6 @@
 #!/bin/bash
-# `forgotten`: Rainbond's settings don't name a host. `gateways_serve`: each host that is left has its gateway. `keep_gateways`: these don't start again.
+# `forgotten` checks that Rainbond's settings no longer name the host, and `gateways_serve` that the remaining gateways run. `keep_gateways`
+# prevents their restart.
 : "${namespace?of Rainbond}"
 : "${node?that has left}"
 : "${member?its etcd as Rainbond 5.17 knows it, or nothing}"
@@ -20,8 +21,8 @@ gateways_serve() {
   [[ $(grep -c . <<< "$pods") -le $gateways && $(sort -u <<< "$pods" | grep -c '=True$') -ge $answering ]] ||
     { echo "expected one ready gateway pod on each of $answering hosts, found: $(paste -sd ' ' <<< "$pods")"; return 1; }
 }
-# Pods of the gateway list their hosts, and the operator would replace them for a shorter list: up to 6.9.5 all at once, and on full hosts other
-# pods take their places. It prefers the component's own list, in which a host that is gone does no harm.
+# Gateway pods list their hosts, so the operator would recreate them when one is removed: all at once up to 6.9.5, and on full hosts other
+# pods could take their resources. Pin the list in the component, which takes precedence. A removed host in it is harmless.
 keep_gateways() {
   local own places
   own=$(kubectl -n "$namespace" get rbdcomponents.rainbond.io rbd-gateway --ignore-not-found -o 'jsonpath={.spec.affinity}')

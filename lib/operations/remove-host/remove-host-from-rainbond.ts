@@ -59,7 +59,7 @@ keep_gateways
 for cluster in $(kubectl -n ${namespace} get rainbondclusters.rainbond.io -o name); do
   kubectl -n ${namespace} patch "$cluster" --type=merge -p ${quote(JSON.stringify({ spec }))}
 done
-# the operator reads its settings when a component changes; for a new operator the hosts that are left may have no room
+# Changing a component makes the operator reload its settings. A restarted operator might not fit on the remaining hosts.
 kubectl -n ${namespace} annotate --overwrite rbdcomponents.rainbond.io --all "slipway.io/hosts-changed=$(date +%s)" > /dev/null`,
     verify: `${look}
 ${waitFor}

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Takes a host's member out of etcd, by its id and only while the others are a healthy majority.
+# Removes the host's etcd member by ID, provided that the others have quorum.
 : "${address?of the host}"
 . lib/runbook/wait-for.sh
 . lib/operations/remove-host/member.sh

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `proved`: the cluster is whole without the host.
+# `proved` checks that the cluster is healthy without the removed host.
 : "${node?that left}"
 : "${nodes?that stay and answered before, with blanks between}"
 : "${address?of the host that left}"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `all_valid`: 0 while everything lasts by which this control plane is trusted.
+# `all_valid` succeeds if none of this control plane's certificates has expired.
 : "${pki?where this host has certificates}"
 . lib/operations/renew-certificates/kubelet-valid.sh
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Lets a kubelet whose certificate has expired join the API again, as it did the first time: with a token. Its pods stay.
+# Bootstraps a kubelet with a token after its certificate has expired. Its pods keep running.
 : "${token?a file with the token}"
 . lib/operations/renew-certificates/kubelet-valid.sh
 . lib/runbook/wait-for.sh

@@ -1,5 +1,6 @@
 #!/bin/bash
-# `renew_all`: kubeadm renews what this control plane has the authority for. While the API is silent it takes etcd for a local one, and `all` fails without that one's key.
+# `renew_all` renews the certificates whose CA key is on this host. When the API is down, kubeadm assumes a local etcd, and `renew all`
+# fails without the etcd CA key.
 . lib/modules/distribution/kubeadm/kubeadm.sh
 
 renew_all() {

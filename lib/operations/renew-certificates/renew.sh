@@ -1,6 +1,7 @@
 #!/bin/bash
-# New certificates for one control plane. Its components read them when they start: they are ended, and the kubelet starts them again. So a run that breaks off leaves nothing
-# switched off. A changed manifest would do, too, but then the kubelet waits for its own API server before it starts etcd, until its Node is NotReady.
+# Renews one control plane's certificates, then kills its components so that the kubelet restarts them. An interruption therefore leaves
+# nothing stopped. Changing the manifests instead would make the kubelet wait for its API server before starting etcd, until the node is
+# NotReady.
 : "${own?the address of this host}"
 : "${others?addresses of the other control planes, with spaces between}"
 . lib/runbook/wait-for.sh
@@ -11,7 +12,7 @@
 
 manifests=/etc/kubernetes/manifests
 now=$(date -u +%Y%m%dT%H%M%SZ)
-well() { # the other control planes, which carry the cluster while this one starts again
+well() { # checks the other control planes, which serve while this one restarts
   local address
   for address in $others; do
     api_ready "$address:6443" || return 1
@@ -21,17 +22,17 @@ well() { # the other control planes, which carry the cluster while this one star
 components=(kube-apiserver kube-controller-manager kube-scheduler)
 [ ! -f $manifests/etcd.yaml ] || components+=(etcd)
 declare -A before=()
-all_listen() { # and none is a process of before
+all_listen() { # every component listens, with a new process ID
   local component is
   for component in "${components[@]}"; do
     is=$(processes "$component") || { echo "$component has not started yet"; return 1; }
     [ "$is" != "${before[$component]:-}" ] || { echo "$component has not stopped yet"; return 1; }
   done
 }
-# With expired certificates nobody answers anybody, and there is nothing to lose.
+# Skip the health checks if the certificates have expired: the control plane is already down.
 if openssl x509 -noout -checkend 0 -in /etc/kubernetes/pki/apiserver.crt > /dev/null; then
   wait_for 180 'the other control planes' well
-  # One that is starting, such as after a reboot, has read the old certificates and has no port yet to be found by.
+  # Processes are found by port. A component that is still starting has loaded the old certificates, but doesn't listen yet.
   wait_for 120 'the control plane components on this host' all_listen || true
 fi
 
@@ -44,12 +45,12 @@ root_kubeconfig
 
 for component in "${components[@]}"; do before[$component]=$(processes "$component") || true; done
 xargs -r kill <<< "${before[*]}" || true
-# Requests end within moments. Watches, and what it wants to tell an etcd that has stopped, would keep the API server for up to a minute.
+# Requests finish quickly, but watches and writes to the stopped etcd can delay the API server's shutdown by a minute.
 server=${before[kube-apiserver]}
 [ -z "$server" ] || timeout 5 tail --pid="$server" -s 0.2 -f /dev/null || kill -KILL "$server" || true
 wait_for 360 'the control plane components to restart' all_listen
 [ ! -f $manifests/etcd.yaml ] || wait_for 120 etcd etcd_votes "$own"
 wait_for 360 'the API server' api_ready "$own:6443"
 echo 'The control plane components on this host restarted with the new certificates'
-# The newest copies only: each holds private keys.
+# Keep only the three newest backups, because they contain private keys.
 find /var/lib/slipway/certificates -mindepth 1 -maxdepth 1 -type d | sort | head -n -3 | xargs -r rm -rf

@@ -1,6 +1,6 @@
 #!/bin/bash
-# New certificates for a control plane whose own have expired. No other one trusts it, and none can be waited for: all control planes do this at the same time. A kubelet with an expired
-# certificate doesn't start, and one that hasn't reached the API since it started replaces no static pod: so the components themselves are ended, and it starts them again.
+# Renews expired certificates. All control planes run this at once, because none can reach its peers. A kubelet can't start with an expired
+# certificate, and doesn't replace static pods until it has reached the API, so the components are killed and the kubelet restarts them.
 : "${node?name of the Node that this host is}"
 . lib/operations/renew-certificates/all-valid.sh
 . lib/runbook/kubernetes/processes.sh

@@ -6,7 +6,7 @@ release_data_folder() {
   local source point type table root=
   rm -f /etc/systemd/system/{containerd,kubelet}.service.d/20-slipway-data.conf
   rmdir /etc/systemd/system/{containerd,kubelet}.service.d 2> /dev/null || true
-  # The disk's line is the first, and goes last.
+  # Process the entries in reverse, so that the disk is unmounted last.
   while read -r source point type _; do
     if [ "$type" != none ] && [ -n "$(find "$point/" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit)" ]; then
       echo "$point contains other files, so it was not unmounted"

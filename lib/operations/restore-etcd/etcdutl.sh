@@ -1,6 +1,6 @@
 #!/bin/bash
-# `etcdutl_to FILE`: puts etcd's tool for snapshots there, from the image that etcd runs from; where that lacks it, the one that the host has.
-# `etcd_program_to NAME FILE`: the same for another program.
+# `etcd_program_to NAME FILE` copies a binary from the etcd image, or from the host if the image lacks it. `etcdutl_to FILE` does that for
+# etcdutl.
 . lib/operations/restore-etcd/places.sh
 
 etcdutl_to() { etcd_program_to etcdutl "$1"; }

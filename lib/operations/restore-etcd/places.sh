@@ -1,9 +1,9 @@
 #!/bin/bash
-# Where a restore of etcd finds and keeps things on a control plane. A manifest that is stopped waits in $stopped, so that a restore that broke off finds it again.
+# Paths for an etcd restore. Manifests of stopped components are stored in $stopped, where a retry finds them.
 : "${manifests?the folder of static pods}"
 home=/var/lib/slipway/etcd
 stopped=$home/manifests
-manifest_of() { # COMPONENT: its manifest, wherever it is
+manifest_of() { # COMPONENT: prints the manifest's path, whether running or stopped
   local folder
   for folder in $manifests $stopped; do
     if [ -f "$folder/$1.yaml" ]; then echo "$folder/$1.yaml"; return 0; fi

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Makes new data for etcd from the snapshot, beside the present data, while everything still runs: what can't be restored is known before anything stops.
+# Restores the snapshot into a new data folder while the cluster still runs, so that an unusable snapshot causes no downtime.
 : "${name?of this member}"
 : "${address?of this host}"
 : "${members?NAME=https://ADDRESS:2380 of all members, with commas between}"
@@ -20,13 +20,13 @@ data=$(etcd_data)
 (umask 077; mkdir -p $home)
 rm -rf "$data/slipway-new" $home/etcdutl
 etcdutl_to $home/etcdutl
-# The open snapshot has no name in any folder: whatever happens, it is gone with this script.
+# Unlink the decrypted snapshot immediately, so that it disappears however the script exits.
 open=$(mktemp "$data/slipway-XXXXXX")
 exec 3<> "$open"
 rm -f "$open"
 openssl enc -d -aes-256-ctr -md sha256 -pass "file:$secrets/password" -in "$sealed" 2> /dev/null >&3 ||
   { echo "Could not decrypt the snapshot on this host. Free space in $data: $(df -h --output=avail "$data" | tail -n 1)" >&2; exit 1; }
-# etcdutl checks the checksum in it. Without higher revisions, controllers and kubelets would go on with what they remember of later ones.
+# etcdutl verifies the checksum. Bumping the revision makes controllers and kubelets discard their caches.
 $home/etcdutl snapshot restore /proc/self/fd/3 --data-dir "$data/slipway-new" --name "$name" --initial-cluster "$members" \
   --initial-advertise-peer-urls "https://$address:2380" --initial-cluster-token "$(cat "$secrets/token")" --bump-revision 1000000000 --mark-compacted 2>&1 |
   { grep -i 'error\|restored' || true; }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Writes through one API server and reads through each, then restarts what may remember later revisions.
+# Writes through one API server and reads through each, then restarts components that may have cached newer data.
 : "${addresses?of the restored control planes, with spaces between}"
 : "${lost?names of control planes that are lost, with spaces between}"
 : "${networks?namespaces of pod networks, with spaces between}"
@@ -18,7 +18,7 @@ for address in $addresses; do
   echo "Read the test value back through $address"
 done
 kubectl -n kube-system delete configmap $proof
-# Without its Node nothing of a lost host counts any more, and its pods are made elsewhere.
+# Delete the Nodes of lost hosts, so that their pods are rescheduled.
 for node in $lost; do kubectl delete node "$node" --ignore-not-found --timeout=60s; done
 
 again() { # NAMESPACE KIND…

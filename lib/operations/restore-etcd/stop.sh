@@ -9,7 +9,7 @@ for component in kube-apiserver kube-controller-manager kube-scheduler etcd; do
   [ ! -f "$manifests/$component.yaml" ] || mv "$manifests/$component.yaml" "$stopped/$component.yaml"
 done
 systemctl start containerd kubelet
-# A kubelet that hasn't reached the API since it started, such as after a loss of power, stops nothing; and it doesn't start again what has no manifest.
+# A kubelet that hasn't reached the API since it started doesn't stop static pods. Without manifests, it won't restart killed ones either.
 if ! wait_for 90 'the kubelet to stop the API server and etcd' silent; then
   echo 'The kubelet cannot stop the API server and etcd while the API is unavailable. Terminating their processes'
   { processes kube-apiserver etcd || true; } | xargs -r kill

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Puts the new data in place and starts etcd. What was there is kept until the next restore has succeeded.
+# Activates the restored data and starts etcd. The previous data is retained until the next successful restore.
 . lib/operations/restore-etcd/places.sh
 
 data=$(etcd_data)
@@ -7,7 +7,7 @@ kept=$data/slipway-before
 if [ -d "$data/slipway-new/member" ]; then
   if [ -d "$data/member" ]; then
     if [ -f $home/unfinished ] && [ -d "$kept/member" ]; then
-      # left by a restore that broke off; what was there before that one is the way back
+      # This data is from an interrupted restore. Keep the earlier copy for rollback.
       rm -rf "$data/member"
     else
       rm -rf "$kept"

@@ -14,7 +14,7 @@ choose_ports() { # sets the URLs $own and $peer
   own=https://127.0.0.1:$port peer=https://127.0.0.1:$((port + 1))
 }
 start_temporary_etcd() {
-  # It ends by itself should this script be killed.
+  # The timeout stops etcd if this script is killed.
   timeout 900 "$trial/etcd" --name trial --data-dir "$trial/data" --unsafe-no-fsync --log-level error \
     --listen-client-urls "$own" --advertise-client-urls "$own" --listen-peer-urls "$peer" \
     --client-cert-auth --trusted-ca-file $pki/ca.crt --cert-file $pki/server.crt --key-file $pki/server.key \

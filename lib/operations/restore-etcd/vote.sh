@@ -1,5 +1,5 @@
 #!/bin/bash
-# On a host of etcd's own nothing else starts: the restore is over there when its member votes.
+# Completes the restore on a dedicated etcd host by waiting until its member votes.
 : "${own?the address of this host}"
 . lib/operations/restore-etcd/places.sh
 . lib/runbook/wait-for.sh

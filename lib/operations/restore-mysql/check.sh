@@ -1,5 +1,5 @@
 #!/bin/bash
-# Reads the whole backup, before anything stops for it.
+# Verifies the entire backup before any service is stopped.
 : "${end?the last line of the statements}"
 . lib/operations/restore-mysql/opened.sh
 

@@ -5,7 +5,7 @@
 : "${sums?what runs beside each}"
 . lib/modules/database/mysql.sh
 
-# POD: it has what was loaded, or is in a group, where it waits for that by itself
+# POD: succeeds once it has applied the restored data. A group member only needs to be online, because its reads wait.
 in_step() {
   if [ "$kind" = mysql-group ]; then
     [ "$(sql "$1" <<< "SELECT COUNT(*) FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid AND member_state = 'ONLINE'")" = 1 ]
@@ -28,7 +28,7 @@ for pod in $(pods); do
   compared=$((compared + 1))
   echo "MySQL on $node: $(grep -c . <<< "$found") tables"
 done
-# the primary of a pair goes on alone
+# A pair's primary can run without its replica.
 needed=1
 [ "$kind" != mysql-group ] || needed=$((members / 2 + 1))
 [ $compared -ge $needed ] || { echo "Only $compared of $members MySQL members are online and in sync" >&2; exit 1; }

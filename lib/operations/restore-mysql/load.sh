@@ -8,6 +8,6 @@
 
 wait_for 60 'a writable MySQL primary' primary
 member=$(primary)
-# From here on the data are a part of both until all is loaded: a restore that begins anew makes no backup of that.
+# Mark the data as partly restored, so that a repeated restore doesn't back it up.
 kubectl annotate --overwrite namespace slipway-database "slipway.io/restoring=$id"
 opened | kubectl -n slipway-database exec -i "$member" -c keeper -- bash -c "$statements"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `opened`: prints the backup as it was made: statements, compressed.
+# `opened` prints the decrypted backup, which is compressed SQL.
 : "${sealed?the backup, as the console keeps it}"
 : "${password?the file with what opens it}"
 

@@ -1,6 +1,6 @@
 #!/bin/bash
-# `rainbond_workloads operator|writers`: what of Rainbond itself stops for a restore. Writers are the components that are given the database's
-# address. The gateway is not one of them: applications stay reachable.
+# `rainbond_workloads operator|writers` lists the Rainbond workloads to stop for a restore. Writers are the components that use the
+# database. The gateway doesn't, so applications stay reachable.
 rainbond_workloads() {
   local named
   case $1 in

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Proves that everything of Rainbond that was stopped may run again.
+# Checks that all stopped Rainbond workloads have been resumed.
 . lib/operations/restore-mysql/workload.sh
 . lib/operations/restore-mysql/rainbond.sh
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs beside the member that writes. Takes the statements of a backup on standard input; databases that it doesn't have go, too.
+# Runs in the primary's pod. Loads the dump from stdin, and drops databases that it doesn't contain.
 set -euo pipefail
 options=(--no-defaults -S /run/mysqld/mysqld.sock -u root --default-character-set=utf8mb4)
 drops=$(mysql "${options[@]}" -N --raw -e "SELECT CONCAT('DROP DATABASE \`', REPLACE(schema_name, '\`', '\`\`'), '\`;') FROM information_schema.schemata

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Nothing writes to MySQL any more: first the operator, which would start the rest again, then Rainbond's components, then the way to the databases.
+# Stops all MySQL writers: first the operator, which would restart the others, then Rainbond's components, then the proxies.
 . lib/operations/restore-mysql/workload.sh
 . lib/operations/restore-mysql/rainbond.sh
 . lib/runbook/wait-for.sh

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Proves that no program of Rainbond reaches MySQL.
+# Checks that no Rainbond component can reach MySQL.
 . lib/operations/restore-mysql/workload.sh
 . lib/operations/restore-mysql/rainbond.sh
 

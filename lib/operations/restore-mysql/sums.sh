@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs beside a member. Prints the name and the checksum of each table, when the member has applied all that was written.
+# Runs in a MySQL pod. Waits for pending transactions, then prints each table's name and checksum.
 set -euo pipefail
 options=(--no-defaults -S /run/mysqld/mysqld.sock -u root --default-character-set=utf8mb4)
 # a SELECT of a real table waits until all is applied; one of information_schema doesn't

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Takes away the pods of a workload and gives them back. How many it had is noted on it, so that a restore that broke off finds it.
+# Stops and resumes workloads. An annotation stores the replica count, so that it survives an interrupted restore.
 mark=slipway.io/halted
 
 halt() { # NAMESPACE WORKLOAD
@@ -13,7 +13,7 @@ halt() { # NAMESPACE WORKLOAD
       ;;
   esac
 }
-resume() { # NAMESPACE WORKLOAD: one that was not halted stays as it is
+resume() { # NAMESPACE WORKLOAD: no effect unless it was halted
   local had
   case $2 in
     daemonset*) kubectl -n "$1" patch "$2" --type merge -p "{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"$mark\":null}}}}}" ;;

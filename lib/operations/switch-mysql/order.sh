@@ -1,6 +1,6 @@
 #!/bin/bash
-# `order WORD`: the keeper of this host's MySQL does it, or why not is printed. `writes`: 0 while that MySQL is the primary. By files and a port of the
-# host, because the cluster's API may be lost with the other one.
+# `order REQUEST` sends a request to the local MySQL keeper, and prints the reason if it is refused. `writes` succeeds on the primary. Both
+# use local files and ports, because the Kubernetes API may be down with the other host.
 : "${port?where the host says whether it writes}"
 folder=/var/lib/slipway/mysql
 

@@ -1,5 +1,6 @@
 #!/bin/bash
-# `rerouted`: new connections of this node to the volumes' address reach the new primary, and it has none to the old one. An old one would hang for minutes, and new mounts with it.
+# `rerouted` checks that this node's NFS connections go only to the new primary. A connection to the old one would hang for minutes and
+# block new mounts.
 : "${address?that volumes name}"
 : "${old?address of the primary of before}"
 : "${new?address of the primary}"
@@ -10,7 +11,7 @@ rerouted() {
   ! leading_to "$old" > /dev/null || { echo "connections to $old are still open"; return 1; }
 }
 reroute() {
-  # it fails when there is none
+  # conntrack fails if no entry matches.
   conntrack -D -p tcp -d "$address" --reply-src "$old" > /dev/null 2>&1 || true
   rerouted
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The primary stops serving, copies for the last time and becomes the secondary. When that copy fails it serves on.
+# Stops the export, syncs once more and demotes the primary. If the sync fails, the primary resumes serving.
 . lib/modules/storage/nfs-server/roles.sh
 . lib/modules/storage/nfs-server/copy.sh
 

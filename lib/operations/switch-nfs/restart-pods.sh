@@ -1,5 +1,5 @@
 #!/bin/bash
-# Pods with a volume of the pair start again: what they have mounted means nothing to the other server.
+# Restarts the pods that use the pair's volumes, because their file handles are invalid on the new server.
 : "${address?that volumes name}"
 : "${gone?name of a node that is off, or empty}"
 
@@ -12,7 +12,7 @@ while read -r namespace pod node maker; do
   if [ "$maker" = by= ]; then
     echo "Pod $namespace/$pod has no controller, so it was not restarted. Recreate the pod to remount its volume"
   elif [ "$node" = "$gone" ]; then
-    # or a StatefulSet would wait for that node
+    # Force the deletion, or a StatefulSet would wait for the lost node.
     kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --force --grace-period=0 --wait=false 2> /dev/null
   else
     kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --wait=false

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Makes data of a snapshot in a folder of its own, starts an etcd from them that only root of this host can ask, and looks for what a cluster can't do without.
-# The etcd of the cluster goes on beside it: this one gets the processor and the disk only when nothing else wants them, and never waits for the disk.
+# Restores a snapshot into a temporary etcd that only local root can access, and checks for essential objects. It runs at the lowest CPU and
+# I/O priority and without fsync, to protect the cluster's etcd.
 : "${sealed?the snapshot, as the console keeps it}"
 : "${secrets?the folder with its password}"
 : "${bytes?of the open snapshot}"
@@ -19,7 +19,7 @@ export GOMAXPROCS=1
 chmod 0700 "$trial"
 rm -rf "$trial/data"
 
-# The open snapshot, and the data made of it.
+# Space for the decrypted snapshot and the restored data.
 needed=$((2 * bytes / 1048576 + 1024)) free=$(df -m --output=avail "$trial" | tail -n 1 | tr -d ' ')
 [ "$free" -ge "$needed" ] || { echo "$trial has $free MB free, but the test restore requires $needed MB. Free up space, so that the test cannot fill the disk that the cluster's etcd uses" >&2; exit 1; }
 etcdutl_to "$trial/etcdutl"
@@ -39,7 +39,7 @@ exec 3>&-
 [ -d "$trial/data/member/snap" ] || { echo 'etcdutl did not create a data directory from the snapshot' >&2; exit 1; }
 
 start_temporary_etcd
-ask() { # FIRST LAST: counts the keys from one to before the other
+ask() { # START END: counts the keys in the range, excluding END
   curl -sSf -m 60 --noproxy '*' --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key -X POST \
     -d "{\"key\":\"$(printf %s "$1" | base64 -w 0)\",\"range_end\":\"$(printf %s "$2" | base64 -w 0)\",\"count_only\":true}" "$own/v3/kv/range"
 }

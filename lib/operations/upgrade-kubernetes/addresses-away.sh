@@ -1,5 +1,6 @@
 #!/bin/bash
-# `addresses_away`: other hosts hold the virtual addresses while components of this one start anew. Keepalived starts again when the script ends, however it ends, and after a reboot.
+# `addresses_away` moves the virtual IPs to other hosts while local components restart. Keepalived starts again when the script exits or the
+# host reboots.
 : "${addresses?virtual addresses that other hosts hold meanwhile, with blanks between; or empty}"
 : "${api?ADDRESS:PORT of the API among them, or empty}"
 . lib/runbook/wait-for.sh

@@ -1,6 +1,6 @@
 #!/bin/bash
-# `before_kubelet` and `after_kubelet`, on a control plane: a kubelet of a new minor makes the static pods of its host anew, the API server among them. So others hold the addresses
-# meanwhile, and the next control plane waits until this one is well again.
+# `before_kubelet` and `after_kubelet` for a control plane. A minor kubelet upgrade recreates the static pods, so they move the virtual IPs
+# away and wait until this control plane is healthy again.
 : "${own?address of this host}"
 . lib/operations/upgrade-kubernetes/gate.sh
 . lib/operations/upgrade-kubernetes/addresses-away.sh
@@ -13,7 +13,7 @@ before_kubelet() {
   process_before=$(api_process)
 }
 after_kubelet() {
-  # the API server of before may answer for some moments after the new kubelet has started
+  # The old API server may still respond briefly after the new kubelet starts.
   for _ in {1..60}; do
     [ "$(api_process)" = "$process_before" ] || break
     sleep 1

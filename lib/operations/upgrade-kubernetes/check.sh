@@ -1,5 +1,5 @@
 #!/bin/bash
-# What would stop the upgrade half-way is found before it begins: images that kubeadm will ask for, and a cluster that starts no pods.
+# Checks before the upgrade that kubeadm's images are available and that the cluster can start pods.
 : "${first?yes on the control plane that begins}"
 : "${version?that the cluster gets}"
 : "${config?a file for the configuration of kubeadm}"
@@ -21,7 +21,7 @@ if [ -n "$experimental" ] && ! grep -q '/etcd:3\.[0-6]\.' <<< "$wanted"; then
   exit 1
 fi
 if [ "$first" = yes ]; then
-  # asked again at the end: what is ill now would be blamed on the upgrade
+  # The same check runs at the end, where existing failures would look like results of the upgrade.
   wait_for 180 'all nodes and system pods' proved
   try_job
 fi

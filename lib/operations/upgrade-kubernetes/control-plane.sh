@@ -1,5 +1,5 @@
 #!/bin/bash
-# The control plane of this host in the new version, by kubeadm of that version. When a component doesn't start, kubeadm puts the one of before back.
+# Upgrades this control plane with the new kubeadm, which rolls back any component that fails to start.
 : "${first?yes on the control plane that begins}"
 : "${version?that it gets}"
 : "${tag?of the image of etcd that the plan names, or empty}"
@@ -11,7 +11,7 @@
 
 upgrade=/var/lib/slipway/upgrade
 others_well
-# once: after a run that broke off, half of it would be new
+# Back up only once: after an interrupted run, some files are already upgraded.
 if [ ! -d "$upgrade/before-$version" ]; then
   (umask 077; mkdir -p "$upgrade/before.part")
   tar -C /etc/kubernetes --exclude=./tmp -cf - . | tar -C "$upgrade/before.part" -xf -
@@ -24,9 +24,9 @@ if [ "$first" = yes ]; then
   edit_cluster_configuration "$edits"
 fi
 kubeadm_upgrade "$upgrade/kubeadm" "$version"
-# its certificates are new, too
+# The upgrade also renewed the certificate in admin.conf.
 root_kubeconfig
-# each of these has the whole database; the newest is enough
+# Keep only kubeadm's newest backup, because each contains the entire etcd database.
 for kind in etcd manifests; do
   { find /etc/kubernetes/tmp -mindepth 1 -maxdepth 1 -name "kubeadm-backup-$kind-*" -printf '%T@ %p\n' 2> /dev/null || true; } |
     sort -rn | tail -n +2 | cut -d' ' -f2- | xargs -r rm -rf

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Another etcd on a host of its own, which kubeadm doesn't upgrade. One that doesn't come up is replaced by the one of before.
+# Upgrades etcd on a dedicated host, which kubeadm doesn't do. Rolls back if the new version fails to start.
 : "${own?address of this host}"
 : "${tag?of a newer patch of its image; empty for the static pod that the kubeadm of this host writes}"
 : "${config?the configuration of kubeadm for this member}"
@@ -10,10 +10,10 @@
 . lib/modules/distribution/kubeadm/kubeadm.sh
 
 manifest=/etc/kubernetes/manifests/etcd.yaml before=/var/lib/slipway/upgrade/etcd.yaml
-# the kubelet reads whatever is in the folder: so it is never half there
+# Rename atomically, so that the kubelet never reads a partial manifest.
 place() { cp "$1" /etc/kubernetes/.etcd.yaml && chmod 0600 /etc/kubernetes/.etcd.yaml && mv /etc/kubernetes/.etcd.yaml $manifest; }
 image() { sed -n 's/^ *image: *//p' $manifest | tr -d "\"'"; }
-# The same process votes for ten seconds: a kubelet that has just started may still make the pod anew.
+# Require the same process to stay healthy for ten seconds, because a restarted kubelet may still recreate the pod.
 steady() {
   local process version
   version=$(image)
@@ -28,7 +28,7 @@ steady() {
 
 wait_for 300 'the other etcd members' gate
 mkdir -p ${before%/*}
-# kept from an attempt that broke off: what is there may not have run yet
+# Keep the backup from an interrupted attempt: the current manifest may never have worked.
 [ -f $before ] || cp -p $manifest $before
 running=$(sha256sum < $manifest) replaced=$(processes etcd || true)
 if [ -n "$tag" ]; then

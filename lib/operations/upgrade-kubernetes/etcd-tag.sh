@@ -1,7 +1,7 @@
 #!/bin/bash
-# `etcd_tag TAG`: which image of etcd kubeadm installs from now on; '' is its own choice.
+# `etcd_tag TAG` sets the etcd image tag that kubeadm installs. An empty tag restores the default.
 
-with_tag() { # TAG: kubeadm's ClusterConfiguration on standard input, with it
+with_tag() { # TAG: sets it in the ClusterConfiguration on stdin
   awk -v tag="$1" '
     /^[^ ]/ { etcd = /^etcd:/; stacked = 0 }
     etcd && /^  [^ ]/ { stacked = /^  local:/ }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A newer patch of etcd on this control plane, by the kubeadm that the cluster has: the next minor of etcd takes over only from that one.
+# Uses the current kubeadm to upgrade etcd to the patch release that the next etcd minor version requires.
 : "${first?yes on the control plane that begins}"
 : "${now?version that the cluster has}"
 : "${tag?of the image of etcd}"

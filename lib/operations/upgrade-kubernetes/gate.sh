@@ -1,5 +1,6 @@
 #!/bin/bash
-# `gate`: whether another control plane or member of etcd may stop: these members of etcd vote and know one leader, none has an alarm, and these API servers say that they are ready.
+# `gate` checks that a control plane or etcd member can safely stop: the listed members vote, agree on the leader and have no alarms, and
+# the listed API servers are ready.
 : "${planes?addresses of the control planes that have to be well, with blanks between; or empty}"
 : "${voters?the same for the members of etcd}"
 . lib/runbook/kubernetes/api-ready.sh

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `kubeadm_upgrade KUBEADM VERSION`: kubeadm changes this control plane, while the others hold its addresses and serve its kubelet.
+# `kubeadm_upgrade KUBEADM VERSION` upgrades this control plane while its peers hold the virtual IPs and serve its kubelet.
 : "${first?yes on the control plane that begins}"
 : "${own?address of this host}"
 : "${ignored?checks that kubeadm skips, with commas between}"

@@ -1,6 +1,6 @@
 #!/bin/bash
-# `with_kubelet_elsewhere COMMAND…`: meanwhile the kubelet of this control plane reports to another one. Its own API server hangs while etcd is replaced: the kubelet would wait
-# half a minute for it before it starts the new etcd, and its Node would turn NotReady, which takes its pods out of their Services. A reboot ends it, too.
+# `with_kubelet_elsewhere COMMAND…` points the kubelet at another API server until the command ends or the host reboots. The local one hangs
+# while etcd is replaced, which would delay the new etcd by 30 s and make the node NotReady, removing its pods from Services.
 : "${planes?addresses of the other control planes, with blanks between; or empty}"
 
 with_kubelet_elsewhere() (

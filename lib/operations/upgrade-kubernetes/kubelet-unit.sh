@@ -1,6 +1,6 @@
 #!/bin/bash
-# `start_local_kubelet`: on a host that Slipway didn't set up, systemd starts the kubelet of /usr/local/bin from now on, with the arguments of before. Files of a package stay
-# as they are: its next update would put an older kubelet in the place of ours.
+# `start_local_kubelet` makes an adopted host run /usr/local/bin/kubelet with its existing arguments. Packaged files aren't replaced,
+# because a package update could then downgrade the kubelet.
 
 start_local_kubelet() {
   local program arguments folder=/etc/systemd/system/kubelet.service.d

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `runs_version`: the control plane of this host is whole in the new version.
+# `runs_version` checks that all control plane components on this host run the new version.
 : "${own?address of this host}"
 : "${version?that it should have}"
 . lib/runbook/kubernetes/api-ready.sh

@@ -1,5 +1,6 @@
 #!/bin/bash
-# `try_job`: a Job whose pod starts proves that controllers, the scheduler and a kubelet work together. kubeadm asks the same, but has no patience and no reason to tell.
+# `try_job` runs a Job to test the controllers, the scheduler and a kubelet. kubeadm's equivalent check has a short timeout and reports no
+# cause.
 : "${pause?name of the image in which a pod is tried}"
 . lib/runbook/wait-for.sh
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Says what runs, and ends the run before anything changes where that is newer: the databases of a newer release don't go back.
+# Prints the running release, and fails if it is newer than the target: database migrations can't be reversed.
 : "${images?of the release that is to come}"
 . lib/operations/upgrade-rainbond/images.sh
 

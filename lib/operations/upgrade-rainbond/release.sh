@@ -1,5 +1,5 @@
 #!/bin/bash
-# `has_release`: every part of Rainbond runs in the release, and no pod of another one is left. A component that says Ready may still be the old one.
+# `has_release` checks that all Rainbond pods run the target release. A Ready component may still run the old one.
 : "${images?of the release}"
 . lib/operations/upgrade-rainbond/images.sh
 

@@ -1,7 +1,6 @@
 #!/bin/bash
-# Whose Kubernetes this is. `owner`: the plan that a run of ours began here for, and `owner-id` its id where the marker has one
-# (lib/runbook/owner.ts). `ours done` when that run joined this host, `ours begun` when it left something that the next run clears by itself
-# (the runbook's init and join ask the same).
+# Reports which plan owns this host's Kubernetes: `owner` and, if recorded, `owner-id` (lib/runbook/owner.ts). `ours done` means that the
+# host joined; `ours begun` means an incomplete attempt, which the next init or join cleans up.
 print_ownership() {
   local owner='' owner_id='' stamp file stamps=/var/lib/slipway/stamps
   for stamp in $stamps/{kubeadm-init,join}-begun; do
@@ -15,7 +14,7 @@ print_ownership() {
     [ ! -e "$file" ] || echo 'ours begun'
   done
 }
-# `vip-owner`: the plan whose install has set its virtual address here by hand, before there was a Kubernetes; `vip-owner-id` its id
+# Prints `vip-owner` and `vip-owner-id`: the plan that assigned its virtual IP to this host before kubeadm init.
 print_vip_owner() {
   local owner owner_id='' stamp=/var/lib/slipway/stamps/hold-vip
   [ -r $stamp ] || return 0

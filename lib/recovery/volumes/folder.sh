@@ -7,6 +7,6 @@ volume_tar() { # OPTION…
 
 empty_folder() { # FOLDER
   find "${1:?}/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf --one-file-system -- {} + || return 1
-  # The application's first volume had none, and Kafka, for example, doesn't start beside it. rmdir keeps recovered files.
+  # The original volume had no lost+found, and applications such as Kafka fail on it. rmdir preserves recovered files.
   rmdir "$1/lost+found" 2> /dev/null || true
 }

@@ -4,7 +4,7 @@
 
 refuse_problems() {
   local problems
-  # These three are risks that a person has accepted in preflight.
+  # The user has accepted these three risks in preflight.
   problems=$(data_problems | grep -vE '^(memory|root|boot) ' || true)
   [ -n "$problems" ] || return 0
   printf '%s\n' "The data folder $folder can't be used. Run preflight for the cause and the fix:" "$problems" >&2
@@ -37,7 +37,7 @@ for path in $targets; do
     mkdir -p "$source" "$path"
     [[ $path != */etcd ]] || chmod 0700 "$source"
     [[ $path != */artifacts ]] || find "$path" -mindepth 1 -maxdepth 1 -exec mv -t "$source" {} +
-    # Its own peer group. Otherwise each volume of a pod is also mounted below the source, and the kubelet can't detach it.
+    # Use a separate peer group. Otherwise pod volumes propagate to the source, and the kubelet can't detach them.
     mount -o bind,private,shared "$source" "$path"
     ! command -v restorecon > /dev/null || restorecon -R "$path" || true
   fi
@@ -45,7 +45,7 @@ for path in $targets; do
 done
 for unit in containerd kubelet; do
   mkdir -p /etc/systemd/system/$unit.service.d
-  # Without the disk they would start on empty folders.
+  # Without the disk, these services would start with empty data folders.
   printf '[Unit]\nRequiresMountsFor=%s\nAssertPathExists=%s\n' "$targets" "$root/.slipway" > /etc/systemd/system/$unit.service.d/20-slipway-data.conf
 done
 systemctl daemon-reload

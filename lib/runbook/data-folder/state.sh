@@ -50,7 +50,7 @@ path_problem() {
   elif [[ $1 != */artifacts && $1 != */containerd ]] && has_files "$source"; then echo "leftover $source"
   fi
 }
-# A line for each: its kind, and what it is about.
+# Prints one line per problem: its kind and the affected path.
 data_problems() {
   local path
   if [ -n "$disk" ] && ! disk_mounted; then

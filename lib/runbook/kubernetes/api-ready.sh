@@ -1,5 +1,5 @@
 #!/bin/bash
-# `api_ready ADDRESS:PORT`: 0 when that API server itself says that it is ready; prints what it says.
+# `api_ready ADDRESS:PORT` checks that API server's readiness, and prints its response.
 api_ready() {
   local code
   code=$(curl -s --noproxy '*' -o /dev/null -m 3 -w '%{http_code}' --cacert /etc/kubernetes/pki/ca.crt "https://$1/readyz" || true)

@@ -21,6 +21,6 @@ fi
 echo 'Starting containerd'
 systemctl daemon-reload
 systemctl enable --quiet containerd
-# restart, not start: one that runs already must read the configuration; containers go on (KillMode=process)
+# Restart, so that a running containerd loads the configuration. Containers keep running (KillMode=process).
 systemctl restart containerd
 cri_works || { echo 'The containerd CRI plugin did not start. Check the containerd override, and see journalctl -u containerd' >&2; exit 1; }

@@ -1,7 +1,6 @@
 #!/bin/bash
-# Asks etcd over its JSON gateway with curl, because etcdctl is only inside a container that may not run. Certificates are those of the host;
-# kubeadm makes them before etcd starts.
-# In the place of an ADDRESS may stand one of `etcd_servers`: an etcd that others set up is asked where and as the API server of this host does it.
+# Queries etcd's JSON gateway with curl and the host's certificates, because etcdctl exists only in a container that may be stopped. ADDRESS
+# can also be a URL from `etcd_servers`; an external etcd is then accessed with the local API server's settings.
 api_flag() { sed -n "s/^ *- --$1=//p" /etc/kubernetes/manifests/kube-apiserver.yaml; }
 etcd_servers() { api_flag etcd-servers | tr , ' '; }
 etcd_curl() { # ADDRESS PATH BODY OPTION…
@@ -12,7 +11,7 @@ etcd_curl() { # ADDRESS PATH BODY OPTION…
     -X POST -H 'Content-Type: application/json' -d "$3" "$url/v3/$2"
 }
 etcd_ask() { etcd_curl "$1" "$2" "$3" -m 5 2>/dev/null; } # ADDRESS PATH BODY
-etcd_members() { # ADDRESS: a line per member as that host knows it: ID, voter|learner, started|unstarted, peer URL
+etcd_members() { # ADDRESS: prints ID, voter|learner, started|unstarted and peer URL for each member
   local answer line id url role started
   answer=$(etcd_ask "$1" cluster/member/list '{}') || return 1
   printf '%s' "$answer" | tr '{' '\n' | grep '"peerURLs"' | while read -r line; do
@@ -24,7 +23,7 @@ etcd_members() { # ADDRESS: a line per member as that host knows it: ID, voter|l
     echo "$id $role $started $url"
   done
 }
-etcd_votes() { # ADDRESS: prints what that host's own member says of itself; 0 when it votes and knows a leader
+etcd_votes() { # ADDRESS: prints the member's status; succeeds if it is a voter and has a leader
   local answer
   answer=$(etcd_ask "$1" maintenance/status '{}') || { echo "etcd at $1 is not responding"; return 1; }
   case $answer in *'"isLearner":true'*) echo "etcd member $1 is still a learner"; return 1 ;; esac

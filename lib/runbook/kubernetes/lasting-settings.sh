@@ -2,7 +2,7 @@
 # Makes the kernel settings and host names of `prepare-os` outlast a boot: `make_lasting`, `settings_last`, and `undo_lasting` for a reset.
 
 contrary='^[[:space:]]*-?net[./](ipv4[./](ip_forward|conf[./][^=[:space:]]+[./]forwarding)|bridge[./]bridge-nf-call-iptables)[[:space:]]*=[[:space:]]*0'
-# `sysctl -p` and ufw read theirs whatever comes later in sysctl.d, so no file of ours could override them.
+# `sysctl -p` and ufw apply their files regardless of the order in sysctl.d, so a drop-in can't override them.
 site_settings=(/etc/sysctl.conf /etc/sysctl.d/*.conf /etc/ufw/sysctl.conf)
 last_settings=/etc/sysctl.d/zz-slipway-kubernetes.conf
 names_unit=/etc/systemd/system/slipway-hosts.service
@@ -31,7 +31,7 @@ make_lasting() {
   ! vendor_contradicts || ln -sf 90-slipway.conf $last_settings
   [ -d ${cloud_settings%/*} ] || return 0
   echo 'Configuring cloud-init to preserve /etc/hosts and the hostname'
-  # for user data, which overrides that file
+  # cloud-init user data can override that file, so a unit restores the names at boot.
   cat > $names_unit << 'UNIT'
 [Unit]
 Description=Restores the cluster's names in /etc/hosts

@@ -15,10 +15,10 @@ if [ "$relax_selinux" = yes ]; then
   ! selinux_enforces_at_boot || replace_selinux_mode enforcing permissive -i --follow-symlinks /etc/selinux/config
 fi
 echo 'Loading kernel modules'
-# tolerant: they may be built in; what counts is checked at the end
+# Ignore failures: a module may be built in. The required features are verified afterwards.
 for module in overlay br_netfilter nf_conntrack vxlan; do modprobe "$module" 2>/dev/null || echo "Could not load module $module; it may be built into the kernel"; done
 echo 'Setting kernel parameters'
-# by hand and not from the file: sysctl before 3.3.16 doesn't know the dash before a name, which systemd does
+# Set the values directly: sysctl before 3.3.16 doesn't support the "-" prefix that the file uses.
 sysctl -q -w net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1
 sysctl -q -w net.bridge.bridge-nf-call-ip6tables=1 2>/dev/null || true
 . lib/runbook/kubernetes/lasting-settings.sh
@@ -40,7 +40,7 @@ if [ "$(hostname)" != "$host_name" ]; then
   hostnamectl set-hostname "$host_name" 2>/dev/null || hostname "$host_name"
 fi
 echo 'Adding all cluster hosts to /etc/hosts'
-# written in place: the file may be a mount of its own
+# Write in place, because /etc/hosts may be a bind mount.
 kept=$(sed '/^# slipway begin$/,/^# slipway end$/d' /etc/hosts)
 { printf '%s\n' "$kept"; cat "$hosts_block"; } > /var/lib/slipway/hosts.new
 cat /var/lib/slipway/hosts.new > /etc/hosts

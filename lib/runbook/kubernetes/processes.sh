@@ -1,6 +1,6 @@
 #!/bin/bash
-# `processes COMPONENT…` prints the ids of those of this control plane that listen, and fails when there is none. A port alone would also find
-# a proxy before the API server, as clusters of others have one; a name alone an application's etcd.
+# `processes COMPONENT…` prints the PIDs of listening control plane components, and fails if there are none. It matches both port and name,
+# to exclude a proxy in front of the API server and an application's etcd.
 processes() {
   local component ports
   for component; do
@@ -10,7 +10,7 @@ processes() {
       kube-scheduler) ports='sport = :10259' ;;
       etcd) ports='( sport = :2379 or sport = :2380 )' ;;
     esac
-    # the kernel keeps 15 characters of a name
+    # The kernel truncates process names to 15 characters.
     ss -ltnpH "$ports" | { grep -o "\"${component:0:15}\",pid=[0-9]*" || true; }
   done | cut -d= -f2 | sort -u | grep .
 }

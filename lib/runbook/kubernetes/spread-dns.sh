@@ -1,5 +1,5 @@
 #!/bin/bash
-# CoreDNS's pods are scheduled while the first node is the only one, and stay there: with that host no name in the cluster would resolve.
+# Spreads CoreDNS across nodes. Its pods are scheduled while only the first node exists, which makes that host a single point of failure.
 . lib/runbook/wait-for.sh
 
 dns_pods() { # NAME NODE READY of those that aren't terminating
@@ -10,7 +10,7 @@ dns_ready() {
   pods=$(dns_pods) || return 1
   [ -n "$pods" ] && ! grep -qv ' True$' <<< "$pods" || { echo 'a CoreDNS pod is not Ready'; return 1; }
 }
-dns_spread() { # a single pod, or a single node that isn't cordoned, is the owner's choice
+dns_spread() { # also succeeds if there is only one replica or one schedulable node
   local pods open
   pods=$(dns_pods) || return 1
   awk '$3 == "True" && !seen[$2]++ { nodes++ } END { exit !(nodes > 1 || (nodes == 1 && NR == 1)) }' <<< "$pods" && return 0

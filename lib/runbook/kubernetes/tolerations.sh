@@ -5,7 +5,7 @@
 . lib/runbook/wait-for.sh
 
 taint=node.kubernetes.io/unreachable
-policy_works() { # asks the API server what it would make of a DNS pod; nothing is created
+policy_works() { # tests the policy with a server-side dry run of a DNS pod
   local found
   found=$(kubectl -n kube-system run slipway-failover --image=none --labels=k8s-app=kube-dns --dry-run=server -o 'jsonpath={.spec.tolerations[0].tolerationSeconds}') || return 1
   [ "$found" = "$seconds" ] || { echo "a new platform pod would tolerate an unreachable node for $found s"; return 1; }

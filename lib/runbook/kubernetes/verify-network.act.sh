@@ -1,6 +1,6 @@
 #!/bin/bash
-# A pod on each node reaches the pod on each other node by address, and a Service by name. The probes are removed again; what stays is a
-# ConfigMap that says for which nodes this was proved, so that the next run need not do it again.
+# Tests pod-to-pod connectivity between all nodes, and a Service by name, then deletes the test pods. A ConfigMap records the tested nodes,
+# so that later runs can skip the test.
 : "${domain?of the cluster}"
 : "${count?of the nodes}"
 . lib/runbook/last-warning.sh
@@ -22,13 +22,13 @@ probes_run() {
 }
 wait_for 120 'a test pod on every node' probes_run
 pods=$(kubectl -n slipway-verify get pods -l app=probe -o 'jsonpath={range .items[*]}{.metadata.name} {.status.podIP} {.spec.nodeName}{"\n"}{end}')
-reach() { # POD TARGET: $got is the name of the node that answered; other pods ask at the same time, so more than once
+reach() { # POD TARGET: sets $got to the responding node. Retries, because the server handles one client at a time
   local status
   for _ in 1 2 3; do
     status=0
     # shellcheck disable=SC2016 # for the shell of the pod
     got=$(kubectl -n slipway-verify exec "$1" -- sh -c 'i=0; while [ $i -lt 40 ]; do got=$(nc -w 2 "$0" 8080 < /dev/null 2>/dev/null); [ -n "$got" ] && { echo "$got"; exit 0; }; i=$((i + 1)); sleep 0.25; done; exit 7' "$2" </dev/null) || status=$?
-    # anything else is kubectl's own: its connection breaks when the API's address moves, which says nothing of the pod network
+    # Retry other exit codes: they come from kubectl, whose connection breaks when the virtual IP moves.
     case $status in 0) return 0 ;; 7) return 1 ;; esac
     sleep 2
   done

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `proved`: every node of the plan is Ready, and every pod that belongs to the cluster itself, CoreDNS and flannel among them.
+# `proved` checks that all planned nodes and system pods, including CoreDNS and flannel, are Ready.
 : "${names?of the nodes, with blanks between}"
 : "${namespaces?of those pods, with blanks between}"
 
@@ -11,7 +11,7 @@ proved() {
     grep -qxF -- "$name=True" <<< "$nodes" || { echo "node $name is not Ready"; return 1; }
   done
   for name in $namespaces; do
-    # a pod that ended (of a Job, or evicted) is never Ready again; metrics-server has a proof of its own
+    # Skip completed and evicted pods, which never become Ready. metrics-server is verified separately.
     pods=$(kubectl -n "$name" get pods -l 'k8s-app!=metrics-server' --field-selector 'status.phase!=Succeeded,status.phase!=Failed' -o 'jsonpath={range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
     [ -n "$pods" ] || { echo "no pods found in namespace $name"; return 1; }
     pods=$(printf '%s\n' "$pods" | grep -v '=True$' | paste -sd' ' || true)

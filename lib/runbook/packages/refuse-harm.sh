@@ -1,7 +1,7 @@
 #!/bin/bash
 # `refuse_harm PACKAGE…` fails unless installing them would only add and upgrade packages. It follows apt.sh or dnf.sh.
 
-# The status where another try can't help.
+# Exit status for failures that a retry can't fix.
 refused=3
 refuse_harm() {
   local harm

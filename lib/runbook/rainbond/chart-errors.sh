@@ -8,7 +8,7 @@ complain() { # KEY WHAT
   exit 1
 }
 late() { [ "$1" != 124 ] || echo ': timed out'; } # EXIT STATUS OF timeout
-fail() { # WHAT HELM SAID
+fail() { # HELM-OUTPUT
   printf '%s\n' "$1" >&2
   local host=$chart_host
   case $1 in

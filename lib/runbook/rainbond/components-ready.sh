@@ -9,7 +9,7 @@ components() { # NAME WANTED READY CONDITION
 ready_pods() { # NAME READY of each pod
   kubectl -n rbd-system get pods -o 'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{$ready := "False"}}{{range .status.conditions}}{{if eq .type "Ready"}}{{$ready = .status}}{{end}}{{end}}{{if ne .status.phase "Succeeded"}}{{.metadata.name}} {{$ready}}{{"\n"}}{{end}}{{end}}{{end}}'
 }
-replaced() { # NAME of each deployment whose pods aren't all of its newest template
+replaced() { # prints the Deployments whose rollout is incomplete
   kubectl -n rbd-system get deployments.apps -o 'go-template={{range .items}}{{$new := 0}}{{$all := 0}}{{$seen := 0}}{{with .status}}{{with .updatedReplicas}}{{$new = .}}{{end}}{{with .replicas}}{{$all = .}}{{end}}{{with .observedGeneration}}{{$seen = .}}{{end}}{{end}}{{.metadata.name}} {{.metadata.generation}} {{$seen}} {{$new}} {{$all}}{{"\n"}}{{end}}' |
     awk '$2 != $3 || $4 != $5 { print $1 }'
 }

@@ -15,11 +15,11 @@
 
 . lib/runbook/rainbond/console-api.sh
 
-# The note tells it from a user's application of the same name.
+# The note distinguishes it from a user's application with the same name.
 application=slipway-proof note='Temporary test application of Slipway'
 team() { "${4:-console}" "$1" "teams/default/$2?region_name=rainbond" "${3:-}"; } # METHOD PATH [BODY [CLIENT]]
 
-# Also what an interrupted run has left.
+# Also removes leftovers of an interrupted run.
 remove_application() {
   local list id
   list=$(team GET groups '' console_patiently) || return 1

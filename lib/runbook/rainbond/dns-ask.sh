@@ -6,7 +6,7 @@ dns_ask() { # SERVER NAME
   for label in ${name//./ }; do query+=$(printf '\\x%02x' ${#label})$label; done
   answer=$(
     exec 3<> "/dev/udp/$1/53" || exit 1
-    # one write: what is sent in two is two datagrams
+    # Use a single write, because each write sends a separate datagram.
     printf '%b' "\\x51\\x69\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00$query\\x00\\x00\\x01\\x00\\x01" | dd bs=512 iflag=fullblock >&3 2>/dev/null
     timeout 3 dd bs=4096 count=1 <&3 2>/dev/null | od -An -v -tx1 | tr -d ' \n'
   ) || true

@@ -22,7 +22,7 @@ server=$(cluster_dns)
 before=$(corefile) || { echo 'ConfigMap kube-system/coredns not found. Add the Rainbond domain names manually to the cluster DNS configuration or to its upstream DNS server' >&2; exit 1; }
 blocks=
 if [ -n "$image_host" ] && { grep -q "^# slipway: $image_host ->" <<< "$before" || unknown "$image_host"; }; then
-  # the host's own answer, when it has one; nothing is pulled from the other: images are brought to the hosts
+  # Prefer the address that the host resolves. The gateway is only a placeholder, because the images are preloaded.
   address=$(ipv4_of "$image_host")
   [ -n "$address" ] || address=$(gateway_ip)
   echo "$image_host does not resolve in the cluster: adding a CoreDNS record for $address"
@@ -56,7 +56,7 @@ fi
 } > "$work/Corefile"
 if [ "$(cat "$work/Corefile")" != "$before" ]; then
   kubectl -n kube-system create configmap coredns --from-file=Corefile="$work/Corefile" --dry-run=client -o yaml | kubectl apply --server-side --force-conflicts --field-manager=slipway -f - >/dev/null
-  # its reload plugin would come to it in a minute or two
+  # CoreDNS would take up to two minutes to reload by itself.
   kubectl -n kube-system rollout restart deployment coredns >/dev/null
   kubectl -n kube-system rollout status deployment coredns --timeout=120s
 fi

@@ -22,7 +22,7 @@ all_take() { # CA CERTIFICATE KEY
   local endpoint
   for endpoint in $etcd_endpoints; do etcd_takes "$1" "$2" "$3" "$endpoint" || return 1; done
 }
-stored_takes() ( # what the secret holds, proved
+stored_takes() ( # tests the certificate stored in the Secret
   set +E
   work=$(umask 077; mktemp -d /run/slipway-etcd.XXXXXX) || exit 1
   trap 'rm -rf -- "$work"' EXIT

@@ -5,25 +5,25 @@
 found_crds() {
   kubectl get customresourcedefinitions -o name | { grep '\.rainbond\.io$' || true; } && found_apisix
 }
-found_apisix() { # APISIX' definitions that an install made, unless another APISIX needs them by now
+found_apisix() { # APISIX CRDs that an install created, unless another APISIX now uses them
   local users
   users=$(kubectl get pods --all-namespaces -o 'go-template={{range .items}}{{$n := .metadata.namespace}}{{range .spec.containers}}{{$n}} {{.image}}{{"\n"}}{{end}}{{end}}' | { grep apisix || true; } | { grep -v '^rbd-system ' || true; }) || return 1
   [ -z "$users" ] || return 0
   kubectl get customresourcedefinitions -o 'go-template={{range .items}}{{if and .metadata.labels (index .metadata.labels "slipway.io/made-for-rainbond")}}{{.metadata.name}}{{"\n"}}{{end}}{{end}}' |
     { grep '\.apisix\.apache\.org$' || true; } | sed 's|^|customresourcedefinition.apiextensions.k8s.io/|'
 }
-found_released() { # objects outside of any namespace that the release made
+found_released() { # cluster-scoped objects of the Helm release
   local kind
   for kind in clusterrolebinding clusterrole priorityclass; do
     kubectl get "$kind" -o 'go-template={{range .items}}{{$n := .metadata.name}}{{with .metadata.annotations}}{{if and (eq (printf "%s" (index . "meta.helm.sh/release-name")) "rainbond") (eq (printf "%s" (index . "meta.helm.sh/release-namespace")) "rbd-system")}}{{$n}}{{"\n"}}{{end}}{{end}}{{end}}' |
       sed "s|^|$kind/|" || return 1
   done
 }
-found_classes() { # StorageClasses of the operator and of rbd-worker; the local-path of others has no such label
+found_classes() { # StorageClasses of the operator and rbd-worker; an unrelated local-path class lacks the label
   kubectl get storageclasses -o 'go-template={{range .items}}{{.metadata.name}} {{.provisioner}}{{with .metadata.labels}} {{.accessModes}}{{end}}{{"\n"}}{{end}}' |
     awk '$2 ~ /^rainbond[.]io[/]/ || $1 ~ /^rainbonds[ls]sc$/ || $0 == "local-path rancher.io/local-path rwo" { print "storageclass/" $1 }'
 }
-found_local_path() { # rights that the operator gave to its local-path-provisioner
+found_local_path() { # RBAC objects of the operator's local-path-provisioner
   local bound
   bound=$(kubectl get clusterrolebinding local-path-provisioner-bind --ignore-not-found -o 'go-template={{range .subjects}}{{.namespace}}{{end}}') || return 1
   [ "$bound" != rbd-system ] || printf '%s\n' clusterrole/local-path-provisioner-role clusterrolebinding/local-path-provisioner-bind
@@ -35,7 +35,7 @@ found_policies() { # older clusters don't serve these kinds
   done
 }
 found_cluster_wide() { found_released && found_policies && found_classes && found_local_path; }
-found_webhooks() { # what the API server asks in Rainbond's namespace: without it every request that it looks at would fail
+found_webhooks() { # webhooks served from Rainbond's namespace, which would reject requests after its deletion
   local kind
   for kind in validatingwebhookconfiguration mutatingwebhookconfiguration; do
     kubectl get "$kind" -o 'go-template={{range .items}}{{$n := .metadata.name}}{{range .webhooks}}{{with .clientConfig.service}}{{if eq .namespace "rbd-system"}}{{$n}}{{"\n"}}{{end}}{{end}}{{end}}{{end}}' | sort -u |

@@ -18,7 +18,7 @@ add_pull_secret() {
   for account in default rainbond-operator; do
     kubectl -n rbd-system get serviceaccount "$account" -o 'jsonpath={.imagePullSecrets[*].name}' | grep -w "$pull_secret" >/dev/null && continue
     kubectl -n rbd-system patch serviceaccount "$account" -p '{"imagePullSecrets":[{"name":"'"$pull_secret"'"}]}'
-    # pods read their account's secrets when they are made
+    # Pods inherit their ServiceAccount's pull secrets only at creation.
     [ "$account" = default ] || kubectl -n rbd-system rollout restart deployment rainbond-operator
   done
 }

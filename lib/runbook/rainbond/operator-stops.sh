@@ -3,7 +3,7 @@
 : "${operator_replicas?replicas of the operator}"
 
 operator_was=
-operator_pods() { # NAME of each, with those that are ending
+operator_pods() { # prints their names, including terminating pods
   kubectl -n rbd-system get pods -o 'go-template={{range .items}}{{.metadata.name}}{{"\n"}}{{end}}' | awk '/^rainbond-operator-/'
 }
 operator_stopped() {

@@ -22,7 +22,7 @@ END { put() }')
     login=$(kubectl -n rbd-system get secret "$pull_secret" -o 'jsonpath={.data.\.dockerconfigjson}' | base64 -d)
   else
     password=$(kubectl -n rbd-system get secret "$hub_secret" -o "jsonpath={.data.$hub_key}" | base64 -d)
-    # a login of the plan's raw values stays
+    # Preserve a registry login from the plan's Helm overrides.
     [[ $password =~ ^[0-9a-f]+$ && $manifest != *imageHub:* ]] || return 0
     printf -v login '{"auths":{"goodrain.me":{"auth":"%s","password":"%s","username":"admin"}}}' "$(printf 'admin:%s' "$password" | base64 -w 0)" "$password"
     printf -v hub ',"imageHub":{"domain":"goodrain.me","username":"admin","password":"%s"}' "$password"

@@ -1,11 +1,11 @@
 #!/bin/bash
-# Whether containerd looks into the usual folder of registries, and a configuration with which it would. Mirrors in the configuration exclude
-# a folder: containerd would not start its CRI plugin with both, so that they are left to their owner.
+# Checks and sets containerd's registry config_path. A configuration with inline mirrors is left unchanged, because the CRI plugin fails to
+# start with both.
 : "${file?the configuration of containerd}"
 usual=/etc/containerd/certs.d
 
 reads_registries() { grep -Eq "^ *config_path *= *.*$usual" "$file" 2> /dev/null; }
-with_folder() { # prints the configuration with the folder; fails for one that is its owner's to change
+with_folder() { # prints the configuration with config_path; fails if it needs a manual change
   local table='^ *\[plugins\..io\.containerd\.(grpc\.v1\.cri|cri\.v1\.images).\.registry\]' line="config_path = \"$usual\"" plugin
   [ -f "$file" ] && ! grep -Eq '^ *\[.*registry\.(mirrors|configs)\.' "$file" || return 1
   if grep -Eq "^ *config_path *= *(\"\"|'') *$" "$file"; then

@@ -15,7 +15,7 @@ region_api() (
   said=$(printf 'GET /v2/health HTTP/1.1\r\nHost: region.goodrain.me\r\nConnection: close\r\n\r\n' |
     timeout 8 openssl s_client -connect "$region_address" -cert "$work/client.pem" -key "$work/client.key.pem" -quiet 2>&1 | tr -d '\000\r') || true
   answer=$(grep -a -m 1 '^HTTP/1\.[01] [1-5]' <<< "$said") || {
-    # openssl says last that it closed, and before it why
+    # Prefer the error line: openssl's last line only reports the closed connection.
     why=$(grep -a -i -m 1 -E 'error|alert' <<< "$said") || why=$(tail -n 1 <<< "$said")
     printf 'https://%s does not respond to a request with the region client certificate: %s\n' "$region_address" "$why"
     exit 1

@@ -38,7 +38,7 @@ wait_for 300 'region-config' region_complete${
         ? ''
         : `
 if [ "$(region_text defaultDomainSuffix)" != ${domainSuffix} ]; then
-  # the operator writes it once, in its first seconds, and never again: a console would import the name that it had then
+  # The operator writes this only once, so a console would import an outdated domain.
   echo 'region-config was created before the domain was set: changing defaultDomainSuffix to ${domainSuffix}'
   echo 'A Rainbond console that already manages this cluster keeps the old domain: change it on the cluster page of that console'
   kubectl -n ${namespace} patch configmap region-config --type merge -p '{"data":{"defaultDomainSuffix":"${domainSuffix}"}}'

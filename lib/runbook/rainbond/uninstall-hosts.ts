@@ -42,7 +42,7 @@ cmp -s /etc/hosts <(wanted) || exit 1
 mkdir -p /var/lib/slipway
 wanted > /var/lib/slipway/hosts.new
 diff /etc/hosts /var/lib/slipway/hosts.new || true
-# the same file: a container's is mounted
+# Write in place, because /etc/hosts may be a bind mount.
 cat /var/lib/slipway/hosts.new > /etc/hosts
 rm -f /var/lib/slipway/hosts.new
 trust | xargs -r rm -rf`,

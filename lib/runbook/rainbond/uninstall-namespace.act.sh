@@ -10,7 +10,7 @@ gone() {
   left=$(found_namespace && found_crds) || return 1
   [ -n "$left" ] || return 0
   printf '%s\n' "$left"
-  # what Kubernetes itself says that it waits for
+  # The namespace's conditions explain what blocks its deletion.
   kubectl get namespace rbd-system --ignore-not-found -o 'go-template={{range .status.conditions}}{{if eq .status "True"}}{{.message}} {{end}}{{end}}'
   return 1
 }

@@ -26,7 +26,7 @@ firewalld_ours() {
     $1 == "services:" && / slipway( |$)/ { print zone, "service=slipway" }
     $1 == "rule" && /service name="slipway-admin"/ { sub(/^[ \t]+/, ""); print zone, "rich-rule=" $0 }' | sort
 }
-# The same as it should be. A zone that only drops some sources is a block list, and stays one.
+# Prints the desired rules in the same format. Zones that only drop certain sources are block lists, and are skipped.
 firewalld_wanted() {
   local zone network family default
   default=$(sed -n 's/^DefaultZone=//p' /etc/firewalld/firewalld.conf 2> /dev/null) || true
@@ -52,7 +52,7 @@ firewalld_change() { # add|remove; lines on stdin
   local zone rule
   while read -r zone rule; do
     [ -n "$zone" ] || continue
-    # the offline program keeps --remove-service for an older meaning
+    # In firewall-offline-cmd, --remove-service is a legacy option with a different meaning.
     if [ "$1" = remove ] && ! systemctl is-active --quiet firewalld; then rule=${rule/#service=/service-from-zone=}; fi
     firewalld_saved -q "--zone=$zone" "--$1-$rule" < /dev/null
   done
@@ -60,7 +60,7 @@ firewalld_change() { # add|remove; lines on stdin
 firewalld_reload() {
   systemctl is-active --quiet firewalld || return 0
   firewall-cmd -q --reload
-  # a reload of some releases empties iptables
+  # Some firewalld versions flush iptables on reload.
   ! systemctl is-active --quiet slipway-firewall || systemctl reload slipway-firewall
 }
 firewalld_open() {
@@ -78,7 +78,7 @@ firewalld_open() {
     return
   fi
   wanted=$(firewalld_now --list-all-zones | firewalld_wanted)
-  # so that it knows the services
+  # firewalld recognizes new services only after a reload.
   [[ $written != *services* ]] || firewalld_reload
   saved=$(firewalld_saved --list-all-zones | firewalld_ours)
   comm -23 <(echo "$wanted") <(echo "$saved") | firewalld_change add

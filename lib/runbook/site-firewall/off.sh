@@ -9,7 +9,7 @@ turn_firewall_off() {
     systemctl disable --now --quiet firewalld
   fi
   if [ -n "$(firewall_state ufw)" ]; then
-    # for a reset
+    # Tells a reset to enable ufw again.
     install -D /dev/null /var/lib/slipway/stamps/ufw-disabled
     ufw --force disable
   fi

@@ -12,7 +12,7 @@ ufw_wanted() {
   done
   for port in $public_ports; do echo "allow ${port/-/:}"; done
   for each in $admins; do
-    # ufw refuses them
+    # ufw rejects IPv6 rules when IPv6 is disabled.
     if [[ $each == *:* ]] && ! grep -qs '^IPV6="\?yes' /etc/default/ufw; then continue; fi
     for port in $admin_ports; do
       port=${port/-/:}

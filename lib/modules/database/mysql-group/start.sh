@@ -1,6 +1,6 @@
 #!/bin/bash
-# MySQL of one host, as a member of the group that the keeper beside it leads. The first start makes an empty database.
-# HOST_IP: the host's address; REPLICATION_PASSWORD: of the members' common account
+# Starts one member of the MySQL group; the keeper sidecar joins it. The first start initializes the database.
+# HOST_IP: the host's address. REPLICATION_PASSWORD: the replication account's password.
 set -eu
 # members sign in with no longer one
 replication_password=${REPLICATION_PASSWORD:0:32}

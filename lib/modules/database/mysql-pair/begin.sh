@@ -1,12 +1,12 @@
 #!/bin/bash
-# Two empty servers can't tell which one the plan calls its primary: that one is told. A pair that has begun is left as it is.
+# Makes the plan's primary the writer of a new MySQL pair. An initialized pair is left unchanged.
 : "${node?of the primary}"
 : "${others?a field selector of the nodes that are none of the pair}"
 : "${label?that a node of MySQL has}"
 . lib/modules/database/mysql.sh
 . lib/runbook/wait-for.sh
 
-# a host that gave its role to another one; its data stay
+# Unlabel hosts that no longer have the MySQL role. Their data is retained.
 kubectl get nodes -l "$label" --field-selector "$others" -o name | xargs -r -I{} kubectl label {} "$label-"
 begun() {
   local pod state

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Lets the MySQL beside it write, or follow the other one. Who writes is a row that replicates with the data: a server's UUID, and the term in which
-# that was decided. The later term counts. Only a person's order changes it: docs/develop/decisions/012-mysql-pair.md.
-# HOST_IP: the host's address; MEMBERS: those of both; MYSQL_PORT; REPLICATION_PASSWORD
+# Makes the local MySQL the primary or a replica. A replicated row records the primary's UUID and a term; the higher term wins. Only a user
+# can request a switch (docs/develop/decisions/012-mysql-pair.md).
+# HOST_IP: the host's address. MEMBERS: both addresses. Also reads MYSQL_PORT and REPLICATION_PASSWORD.
 : "${waits?1 where a commit waits for the replica, else 0}"
 . lib/modules/database/keeping.sh
 folder=/var/lib/mysql

@@ -1,6 +1,6 @@
 #!/bin/bash
-# MySQL of one host of a pair. It only reads until the keeper beside it lets it write. The first start makes an empty database.
-# HOST_IP: the host's address; REPLICATION_PASSWORD: of the common account of both
+# Starts one server of a MySQL pair, read-only until the keeper sidecar promotes it. The first start initializes the database.
+# HOST_IP: the host's address. REPLICATION_PASSWORD: the replication account's password.
 set -eu
 folder=/var/lib/mysql
 # the keeper's wish: these data have transactions that the host that writes now lacks

@@ -9,7 +9,7 @@ with_item() { # COMPONENT LIST LINES
     inside && $0 == "  " list ":" { add(0) }
     END { if (!added) { if (!inside) print section ":"; add(1) } }'
 }
-with_argument() { # COMPONENT NAME VALUE: a flag that is there keeps its value, unless it is one that may be repeated
+with_argument() { # COMPONENT NAME VALUE: an existing flag keeps its value, unless it is repeatable
   local text value=$3 wanted="- name: $2 "
   text=$(cat)
   case $2 in feature-gates | runtime-config) wanted="- name: $2 value: $3 " ;; esac

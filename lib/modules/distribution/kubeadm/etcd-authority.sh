@@ -1,11 +1,11 @@
 #!/bin/bash
-# `etcd_authority FOLDER KEYFILE`: the certificate authority of etcd there, as kubeadm names its files. Its key is the plan's secret, 32 bytes in hex, so
-# that each host makes the same authority by itself: none has to be asked for it, and a new host can take any one's place.
+# `etcd_authority FOLDER KEYFILE` writes the etcd CA under kubeadm's file names. The key is a plan secret (32 bytes in hex), so each host,
+# including a replacement, can derive the same CA independently.
 etcd_authority() (
   [ ! -f "$1/ca.key" ] || exit 0
   mkdir -p "$1"
   umask 077
-  # an EC key of the curve P-256 as RFC 5915 writes it
+  # A P-256 private key in RFC 5915 format.
   printf %b "$(sed 's/../\\x&/g' <<< "30310201010420$(cat "$2")a00a06082a8648ce3d030107")" > "$1/key"
   openssl ec -inform DER -in "$1/key" -out "$1/ca.new" 2> /dev/null
   cat > "$1/ca.cnf" << 'CNF'

@@ -1,6 +1,6 @@
 #!/bin/bash
-# New certificates from the authority of an etcd on hosts of its own, which kubeadm doesn't renew. etcd and the API server read the files for each new
-# connection, so nothing starts again.
+# Renews the certificates of a dedicated etcd, which kubeadm doesn't manage. No restart is needed: etcd and the API server reload them for
+# each connection.
 : "${names?as the phases of kubeadm call them, with blanks between}"
 . lib/modules/distribution/kubeadm/kubeadm.sh
 . lib/modules/distribution/kubeadm/etcd-authority.sh

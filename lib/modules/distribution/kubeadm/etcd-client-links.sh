@@ -1,8 +1,8 @@
 #!/bin/bash
-# A certificate where the functions that ask etcd look for one: kubeadm makes none on a control plane whose etcd has hosts of its own.
+# Links the etcd client certificate to the path that etcd.sh uses. kubeadm doesn't create that file when etcd has dedicated hosts.
 etcd_client_links() {
   local kind
-  # an etcd that others run may have its certificates anywhere
+  # An externally managed etcd may store its certificates elsewhere.
   [ -d /etc/kubernetes/pki/etcd ] || return 0
   for kind in crt key; do ln -sfn ../apiserver-etcd-client.$kind /etc/kubernetes/pki/etcd/healthcheck-client.$kind; done
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# What the first control plane needs before it begins a cluster on an etcd of other hosts: a certificate for it, and that it is empty.
+# Before kubeadm init with dedicated etcd hosts: issues the client certificate and ensures that etcd is empty.
 : "${members?addresses of the etcd hosts, with blanks between}"
 . lib/runbook/wait-for.sh
 . lib/runbook/owner.sh
@@ -11,7 +11,7 @@
 folder=/run/slipway/etcd-client pki=/etc/kubernetes/pki stamps=/var/lib/slipway/stamps
 begun=$stamps/kubeadm-init-begun attempt=
 mkdir -p $stamps
-# without the stamp of its end no other host can have joined what this one began
+# Without the completion stamp, no other host can have joined.
 if [ ! -f $stamps/kubeadm-init ] && mine $begun; then attempt=1; fi
 if [ -z "$attempt" ] && [ -e /etc/kubernetes/kubelet.conf ]; then only_mine $begun; fi
 if [ -n "$attempt" ] && { [ -e /etc/kubernetes/kubelet.conf ] || [ -n "$(ls -A /etc/kubernetes/manifests 2>/dev/null)" ]; }; then

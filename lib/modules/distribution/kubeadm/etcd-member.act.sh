@@ -1,5 +1,5 @@
 #!/bin/bash
-# A member of etcd on a host that runs nothing else: certificates and static pod as kubeadm makes them, under a kubelet that belongs to no cluster.
+# Runs an etcd member on a dedicated host, with kubeadm's certificates and static pod under a standalone kubelet.
 : "${name?this host}"
 : "${address?its internal address}"
 : "${peers?those of the other members, with blanks between}"
@@ -20,13 +20,13 @@ if [ -e /etc/kubernetes/kubelet.conf ]; then
 fi
 mark $begun
 
-# First: the other members answer only to one of these.
+# Certificates come first, because querying the other members requires one.
 etcd_authority /etc/kubernetes/pki/etcd $folder/authority
 for certificate in etcd-server etcd-peer etcd-healthcheck-client; do
   kubeadm init phase certs $certificate --config $folder/kubeadm.yaml 2>&1 | uncoloured
 done
 
-# Another member that votes; nothing while there is none.
+# Find another voting member, if any.
 voter=
 for peer in $peers; do
   if etcd_votes "$peer" >/dev/null; then voter=$peer; break; fi
@@ -38,7 +38,7 @@ join() {
     echo "This host was reinstalled and is still listed in etcd. Removing its old member"
     etcd_ask "$voter" cluster/member/remove "{\"ID\":\"$id\"}" >/dev/null || { echo 'etcd refused to remove the old member: too few of the other members are healthy. Start them first' >&2; exit 1; }
   fi
-  # refused until all others have been connected for some seconds
+  # etcd rejects a new member until all others have been connected for a few seconds.
   added() { etcd_ask "$voter" cluster/member/add "{\"peerURLs\":[\"$own\"],\"isLearner\":true}" > $folder/added || { echo 'etcd does not accept a new member yet'; return 1; }; }
   wait_for 60 'the other etcd members' added
   members=$(tr '{' '\n' < $folder/added | sed -n 's/.*"name":"\([^"]*\)", *"peerURLs":\["\([^"]*\)".*/\1=\2/p' | sort -u | paste -sd,)
@@ -47,7 +47,7 @@ join() {
 if [ ! -d "$data/member" ]; then
   if [ -n "$voter" ]; then
     known=$(etcd_ask "$voter" cluster/member/list '{}' | tr '{' '\n' | grep -F "\"$own\"" || true)
-    # a member with a name that has never told where clients find it is one with which the others have begun: it is awaited
+    # A named member without client URLs belongs to the initial cluster and hasn't started yet, so it needn't be added.
     if [[ $known != *'"name":"'[!\"]* || $known == *'"clientURLs":["'* ]]; then join; fi
   else
     for plane in $planes; do
@@ -67,7 +67,7 @@ install -m 0644 $folder/kubelet.yaml /var/lib/kubelet/config.yaml
 install -m 0644 $folder/flags.env /var/lib/kubelet/kubeadm-flags.env
 systemctl restart kubelet
 
-# A learner has no vote, so that it can't cost the others their majority while it copies their data.
+# A learner doesn't vote, so it can't break quorum while it catches up.
 if [ -n "$voter" ]; then
   learner=$(etcd_members "$voter" | awk -v url="$own" '$2 == "learner" && $4 == url { print $1 }')
   promoted() { etcd_ask "$voter" cluster/member/promote "{\"ID\":\"$learner\"}" >/dev/null || { echo 'the learner is still catching up'; return 1; }; }

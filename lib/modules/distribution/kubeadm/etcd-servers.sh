@@ -1,5 +1,5 @@
 #!/bin/bash
-# `uses_members`: the API server of this host asks these members of etcd, and kubeadm notes them for control planes that join later. `use_members` sees to both.
+# `use_members` sets the etcd endpoints in this host's API server and in kubeadm's ClusterConfiguration. `uses_members` checks both.
 : "${own?the address of this host}"
 : "${servers?URLs of the members, with commas between}"
 . lib/runbook/wait-for.sh
@@ -8,10 +8,10 @@
 . lib/runbook/kubernetes/processes.sh
 
 manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
-# Their order means nothing, and is no reason to start an API server again.
+# Ignore the order, to avoid a needless API server restart.
 are_members() { [ "$(tr ', ' '\n' <<< "$1" | sort -u)" = "$(tr , '\n' <<< "$servers" | sort)" ]; }
 noted() { kubectl -n kube-system get configmap kubeadm-config -o 'go-template={{.data.ClusterConfiguration}}'; }
-with_members() { # kubeadm's ClusterConfiguration on standard input, with them
+with_members() { # sets the endpoints in the ClusterConfiguration on stdin
   awk -v servers="$(tr , '\n' <<< "$servers" | sort | paste -sd,)" '
     /^[^ ]/ { etcd = /^etcd:/ }
     listed && /^ +- / { next }
@@ -35,7 +35,7 @@ note_members() {
     kubectl apply --server-side --force-conflicts -f - > /dev/null
 }
 
-# A host that joins later takes them from kubeadm's notes, and an API server that is stopped from its manifest.
+# A joining host reads the endpoints from kubeadm-config, and a stopped API server from its manifest.
 uses_members() {
   [ -f $manifest ] || return 0
   are_members "$(etcd_servers)" || { echo "the API server uses the etcd endpoints $(etcd_servers)"; return 1; }
@@ -48,7 +48,7 @@ use_members() {
   # Before the API server stops: it may be the only one.
   [ -z "$runs" ] || are_noted > /dev/null || wait_for 120 'the Kubernetes API' note_members
   if ! are_members "$(etcd_servers)"; then
-    # beside the folder: the kubelet would take a half-written file for a pod
+    # Write outside the manifest folder, so that the kubelet never reads a partial file.
     (umask 077; sed "s|^\( *- --etcd-servers=\).*|\1$servers|" $manifest > /etc/kubernetes/kube-apiserver.yaml.new)
     sync /etc/kubernetes/kube-apiserver.yaml.new
     mv /etc/kubernetes/kube-apiserver.yaml.new $manifest

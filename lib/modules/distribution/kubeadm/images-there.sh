@@ -1,5 +1,5 @@
 #!/bin/bash
-# kubeadm wants images of exactly its own tags. What the bundle lacks is pulled, where there is something to pull from.
+# kubeadm requires its exact image tags. Pulls those that the bundle lacks, if a registry is reachable.
 : "${config?the configuration of kubeadm}"
 . lib/modules/distribution/kubeadm/kubeadm.sh
 

@@ -1,6 +1,6 @@
 #!/bin/bash
-# The first control plane. A stamp is written when kubeadm has ended well; only then do other hosts join. So without the stamp nobody else can be
-# part of this cluster and nothing has been entrusted to it: a half-way attempt of ours may be reset. With the stamp nothing is ever reset.
+# Initializes the first control plane, then writes a completion stamp. Other hosts join only after that, so an attempt without the stamp has
+# no members or data and may be reset. A cluster with the stamp is never reset.
 : "${name?this host}"
 : "${own?ADDRESS:PORT of its API server}"
 : "${endpoint?ADDRESS:PORT of a virtual IP, or empty}"
@@ -15,7 +15,7 @@ ended=/var/lib/slipway/stamps/kubeadm-init begun=/var/lib/slipway/stamps/kubeadm
 mkdir -p /var/lib/slipway/stamps
 if namesake $begun; then
   if [ -e /etc/kubernetes/admin.conf ] || [ -e /etc/kubernetes/kubelet.conf ]; then only_mine $begun; fi
-  # reset since: the stamp is that plan's
+  # The host was reset, and the stamp belongs to the previous plan.
   rm -f $ended
 fi
 # kubeadm reset deletes the certificates and leaves the stamp
@@ -26,7 +26,7 @@ if [ -f $ended ] && [ -f /etc/kubernetes/pki/ca.crt ]; then
   root_kubeconfig
   exit 0
 fi
-# hosts join only a cluster that has its stamp here: another control plane is of one from before this host was set up anew
+# Hosts join only after the stamp is written, so a running peer belongs to a cluster that predates this host's reinstallation.
 for other in $others; do
   if curl -sk --noproxy '*' -o /dev/null -m 2 "https://$other:6443/readyz"; then
     echo "$other still runs a control plane, and $name is in no cluster: kubeadm init would create a second cluster" >&2

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A whole control plane whose etcd is on other hosts: nothing of its join has to wait for another one.
+# Joins a control plane that has no local etcd. Such joins can run in parallel.
 . lib/runbook/owner.sh
 . lib/modules/distribution/kubeadm/kubeadm.sh
 . lib/modules/distribution/kubeadm/etcd-client-links.sh

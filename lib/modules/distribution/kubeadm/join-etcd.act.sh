@@ -8,7 +8,7 @@
 config=/run/slipway/join-etcd/kubeadm.yaml said=/run/slipway/join-etcd/said
 trap 'rm -f $said' EXIT
 start_manifests() { mkdir -p /etc/kubernetes/manifests; mv /var/lib/slipway/manifests/*.yaml /etc/kubernetes/manifests/ 2>/dev/null || true; }
-# Ends the script where the member votes already.
+# Exits the script if this host is already a voting member.
 make_way() {
   local member removed
   member=$(my_member) || { echo 'etcd is not responding on any other control plane, so nothing was changed' >&2; exit 1; }
@@ -43,10 +43,10 @@ make_way() {
     rm -rf "${data:?}/member"
   fi
   rm -rf "$data.slipway"
-  # the API server takes as long to start as etcd to join: it asks for etcd again until it is there
+  # Start the API server while etcd joins. It retries until etcd is available.
   start_manifests
 }
-# kubeadm gives etcd two seconds to promote the member, once. A busy etcd takes longer, and may have done it all the same.
+# kubeadm tries the promotion once, with a 2 s timeout. A busy etcd may still complete it.
 for attempt in 1 2 3; do
   make_way
   try_join $said phase etcd-join --config $config

@@ -1,9 +1,9 @@
 #!/bin/bash
-# `kubeadm join` with the configuration in `$folder`, again while Kubernetes still knows the host from before.
+# Runs `kubeadm join` with the configuration in `$folder`. Retries while the host's old Node is still Ready.
 # shellcheck disable=SC2154 # the script that reads this file sets it
 . lib/modules/distribution/kubeadm/try-join.sh
 trap 'rm -f $folder/said' EXIT
-# the Node object of a host that was installed anew stays Ready for up to a minute, and kubeadm refuses a name that is in use
+# A reinstalled host's old Node stays Ready for up to a minute, and kubeadm rejects a name that is in use.
 while true; do
   try_join $folder/said --config $folder/kubeadm.yaml
   [ "$join_status" != 0 ] || break

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Everything of a control plane's join that other joins need not wait for: preflight, certificates, kubeconfigs, manifests and kubelet. The
-# manifests wait beside their folder, so that no API server starts before its etcd.
+# The phases of a control plane join that can run in parallel: preflight, certificates, kubeconfigs, manifests and kubelet. The manifests
+# are staged outside their folder, so that the API server doesn't start before etcd.
 : "${name?this host}"
 : "${data?the folder of etcd}"
 . lib/modules/distribution/kubeadm/member.sh
@@ -22,14 +22,14 @@ if [ -e /etc/kubernetes/kubelet.conf ] || [ -e /etc/kubernetes/bootstrap-kubelet
     exit 0
   fi
   echo 'Cleaning up after an incomplete join'
-  # the member itself, if there is one, is removed by the next step, with certificates made anew; until that has seen
-  # that it does not vote, its data is only put aside
+  # The next step removes any old etcd member, using new certificates. The data is retained until that step confirms that the member doesn't
+  # vote.
   kubeadm reset --force --skip-phases=remove-etcd-member 2>&1 | uncoloured
   clear_pod_network
-  # what a restore of etcd kept, of a cluster that this host leaves
+  # Delete data left by an etcd restore of the previous cluster.
   rm -rf "$data/slipway-before" "$data/slipway-new"
   if [ -d "$data/member" ]; then
-    # the folder itself stays: it may be a file system of its own
+    # Move only the contents, because the folder may be a mount point.
     rm -rf "$data.slipway"
     mkdir -p "$data.slipway"
     mv "$data/member" "$data.slipway/"
@@ -37,11 +37,11 @@ if [ -e /etc/kubernetes/kubelet.conf ] || [ -e /etc/kubernetes/bootstrap-kubelet
 fi
 mark $begun
 empty_etcd_folder "$data"
-# check-etcd waits for every member, also for that of a host that was installed anew, which only the next step takes out
+# Skip check-etcd: it would wait for a reinstalled host's old member, which the next step removes.
 kubeadm join --config $config --skip-phases=check-etcd,kubelet-start,etcd-join,kubelet-wait-bootstrap,control-plane-join,wait-control-plane 2>&1 | uncoloured
 rm -f $waiting/*.yaml
 mv /etc/kubernetes/manifests/kube-*.yaml $waiting/
-# a Node object outlives a host that is installed anew: this one joins as a new node. Its pods go with it, or kubeadm would ask their etcd
+# Delete a reinstalled host's old Node and its pods. Otherwise kubeadm would query the old etcd pod.
 kubectl delete node "$name" --ignore-not-found
 kubectl -n kube-system delete pods -l tier=control-plane --field-selector spec.nodeName="$name" --force --grace-period=0 >/dev/null 2>&1 || true
 kubeadm join phase kubelet-start --config $config 2>&1 | uncoloured

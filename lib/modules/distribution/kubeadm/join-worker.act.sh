@@ -1,5 +1,5 @@
 #!/bin/bash
-# A worker, whole.
+# Joins a worker node.
 : "${name?this host}"
 : "${socket?of the container runtime}"
 . lib/runbook/wait-for.sh

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Whether this host has joined as a control plane, and what the others know of its etcd.
+# Checks whether this host has joined as a control plane, and reads its etcd membership.
 : "${address?the internal address of this host}"
 : "${peers?those of the other control planes, with blanks between}"
 . lib/runbook/kubernetes/etcd.sh
@@ -8,7 +8,7 @@ joined() {
   [ -f /etc/kubernetes/kubelet.conf ] && [ -f /etc/kubernetes/manifests/etcd.yaml ] || { echo 'not joined'; return 1; }
   etcd_votes "$address"
 }
-# as any healthy control plane knows it: "ID voter|learner started|unstarted URL" of this host, or nothing
+# Prints this host's "ID voter|learner started|unstarted URL" according to a healthy peer, or nothing.
 my_member() {
   local peer all
   for peer in $peers; do

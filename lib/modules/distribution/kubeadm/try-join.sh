@@ -1,6 +1,6 @@
 #!/bin/bash
-# `try_join SAID WORDS…`: `kubeadm join WORDS…`, whose output stays in the file SAID and whose exit status in `$join_status`.
-# Not as the condition of an `if`: bash would not note it as the command that failed.
+# `try_join LOG ARGUMENT…` runs `kubeadm join`, saves its output in LOG and sets `join_status`. Don't call it in a condition: bash wouldn't
+# record it as the failed command.
 try_join() {
   local said=$1
   shift

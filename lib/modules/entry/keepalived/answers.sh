@@ -1,6 +1,6 @@
 #!/bin/bash
-# `answers ADDRESS`: a machine there answers an echo request or a connection, if only by refusing it. `ping` is missing in minimal systems, and
-# some machines drop echo requests.
+# `answers ADDRESS` succeeds if the address responds to ping, or accepts or refuses a connection. Minimal systems lack ping, and some hosts
+# drop ICMP.
 answers() {
   local port said
   if command -v ping >/dev/null && ping -c 1 -W 1 "$1" >/dev/null 2>&1; then return 0; fi

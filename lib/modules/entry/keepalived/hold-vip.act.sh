@@ -5,7 +5,7 @@
 : "${cluster_ca?the CA certificate of the cluster}"
 
 . lib/runbook/wait-for.sh
-# Keepalived may be moving it, or the API server behind it is busy: set by hand then, it would be on two hosts
+# Keepalived may be moving the virtual IP, or its API server may be busy. Adding it now would create a duplicate address.
 if [ -f "$cluster_ca" ] && systemctl is-active --quiet keepalived && grep -qF " $vip/32 " /etc/keepalived/keepalived.conf; then
   if wait_for 60 "the API at $vip" served 15; then echo "Keepalived already manages $vip"; exit 0; fi
 fi

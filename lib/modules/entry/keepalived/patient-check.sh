@@ -1,6 +1,6 @@
 #!/bin/bash
-# Keepalived's check of this host's API server. One that is gone gives the address away at once. One that is slow or unready keeps it for a while, and beyond
-# that for as long as no other host does better: each move resets every connection, which adds to the load that made it slow.
+# Keepalived's check of the local API server. It fails at once if the server is down. A slow or unready server keeps the virtual IP for a
+# grace period, and then until a peer is healthier, because each failover resets all connections and adds load.
 : "${own?URL on this host}"
 : "${peers?the same on the other hosts that may hold the address, with blanks between; or empty}"
 : "${patience?seconds in which it has to answer well once}"

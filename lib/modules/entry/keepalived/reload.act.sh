@@ -2,7 +2,7 @@
 # Starts Keepalived, or makes it load its configuration.
 
 systemctl enable --quiet keepalived
-# not restarted: a stop gives the address away, on all hosts at the same time
+# Reload, because a restart would release the virtual IP on all hosts at once.
 was_active=$(systemctl is-active keepalived || true)
 systemctl reload-or-restart keepalived
 if [ "$was_active" = active ]; then

@@ -22,7 +22,7 @@ function holdVip(context: Context, vip: Vip): Step {
   const device = quote(interfaceOf(vip, first));
   const held = `held() { ${hasVipCondition(vip, device)}; }`;
   const served = `${held}
-# here, or an API server of this cluster is behind it, ready or not: Keepalived has it, on whichever host
+# The virtual IP is on this host, or leads to an API server of this cluster, even an unready one.
 served() { held || { [ -f ${ca} ] && curl -s --noproxy '*' -o /dev/null --connect-timeout "$1" -m 15 --cacert ${ca} https://${vip.address}:6443/readyz; }; }`;
   return step({
     action: 'hold-vip',
@@ -74,7 +74,7 @@ echo '${vip.address} is assigned to a gateway'`,
 function keepalivedFree(host: Target): Step {
   const free = `free() {
   [ -f /etc/keepalived/keepalived.conf ] || return 0
-  # ours, and without an API's address: that would be of a cluster that another plan made
+  # Accept only Slipway's gateway configuration. One with an API instance belongs to another plan's cluster.
   grep -q 'script /etc/keepalived/check-gateway.sh' /etc/keepalived/keepalived.conf && ! grep -q 'vrrp_instance kubernetes ' /etc/keepalived/keepalived.conf && return 0
   ! systemctl is-active --quiet keepalived || { echo 'Keepalived is already running on this host with a configuration that this plan did not create: /etc/keepalived/keepalived.conf'; return 1; }
 }`;

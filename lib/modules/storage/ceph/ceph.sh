@@ -1,12 +1,12 @@
 #!/bin/bash
-# Functions of bash that ask for Ceph, by kubectl. An OSD is the daemon of one disk.
+# Queries Ceph's state through kubectl. An OSD is the daemon for one disk.
 : "${wanted?HOST=COUNT of disks for each host, with blanks between}"
 : "${stopping?health checks that mean that writes wait, with | between}"
 . lib/runbook/last-warning.sh
 
 rook() { kubectl -n rook-ceph "$@"; }
 ceph() { rook exec deployment/rook-ceph-operator -- ceph --conf /var/lib/rook/rook-ceph/rook-ceph.config --connect-timeout 20 "$@" < /dev/null; }
-# Why a pod isn't there; a probe that fails while it starts says nothing.
+# Prints the latest warning, except for probe failures, which are normal during startup.
 trouble() { last_warning rook-ceph 'reason!=Unhealthy'; }
 
 ceph_runs() {
@@ -21,7 +21,7 @@ ceph_runs() {
     host=${each%=*} count=${each#*=}
     found=$(grep -cxF "rook-ceph-osd True $host" <<< "$pods") || true
     [ "$found" -ge "$count" ] || {
-      # Rook goes on without a disk that it refuses, and says why only there
+      # Rook skips unsuitable disks, and logs the reason only in this job.
       seen=$(rook logs "job/rook-ceph-osd-prepare-$host" -c provision --pod-running-timeout=1s 2> /dev/null | grep -E ' [EC] \| |cephosd: skipping device "[^"]*"(:| because)' | tail -n 1) || true
       echo "$found of $count OSDs on $host are ready ${seen:-$(trouble)}"
       return 1
@@ -30,7 +30,7 @@ ceph_runs() {
   found=$(grep -c '^rook-ceph-mds True ' <<< "$pods") || true
   [ "$found" -ge 2 ] || { echo "$found of 2 rook-ceph-mds pods are ready $(trouble)"; return 1; }
   seen=$(rook get cephclusters,cephfilesystems,cephfilesystemsubvolumegroups -o 'jsonpath={range .items[*]}{.kind}|{.metadata.generation}|{.status.observedGeneration}|{.status.phase}|{.status.message}{"\n"}{end}') || return 1
-  # Ready may still be said of what it was before the last change
+  # Compare generations too: Ready may refer to the previous spec.
   awk -F '|' 'NF > 4 && $4 != "Ready" { print $1 " is " $4 ": " $5; exit 1 } NF > 4 && $2 != $3 { print $1 " is being updated"; exit 1 }' <<< "$seen" || return 1
   seen=$(rook get daemonset rook-ceph.cephfs.csi.ceph.com-nodeplugin --ignore-not-found -o 'jsonpath={.status.numberReady} {.status.desiredNumberScheduled}') || return 1
   read -r ready of <<< "$seen"
@@ -39,13 +39,13 @@ ceph_runs() {
   ! grep -E "\] ($stopping):" <<< "$seen"
 }
 
-orphans() { # numbers of the OSDs whose node is gone, or has come with empty disks after they were made: it was replaced
+orphans() { # prints the IDs of OSDs whose node was removed, or replaced by one with empty disks
   local nodes osds
   nodes=$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.annotations.slipway\.io/ceph-since}{"\n"}{end}') || return 1
   osds=$(rook get deployments -l app=rook-ceph-osd -o 'jsonpath={range .items[*]}{.metadata.labels.ceph-osd-id} {.spec.template.spec.nodeSelector.kubernetes\.io/hostname} {.metadata.creationTimestamp}{"\n"}{end}') || return 1
   printf '%s\n' "$nodes" "$osds" | awk 'NF < 3 { since[$1] = $2 } NF == 3 && (!($2 in since) || since[$2] > $3) { print $1 }'
 }
-# Out, not purged: Ceph makes its copies anew elsewhere, and the disk can still be read should the others fail meanwhile.
+# Mark the OSDs out instead of purging them, so that their disks stay readable while Ceph rebuilds the replicas.
 give_up_orphans() {
   local ids id
   ids=$(orphans)
@@ -53,6 +53,6 @@ give_up_orphans() {
     ceph osd out "$id"
     rook delete deployment "rook-ceph-osd-$id" --ignore-not-found
   done
-  # it may be waiting for one of them, and looks for no new disk meanwhile
+  # Restart the operator: it doesn't discover new disks while it waits for a lost OSD.
   [ -z "$ids" ] || rook delete pods -l app=rook-ceph-operator
 }

@@ -1,11 +1,11 @@
 #!/bin/bash
-# `disks_fit`: Rook may have this host's chosen disks, as they are at this moment.
+# `disks_fit` checks that Rook can use this host's selected disks.
 : "${chosen?paths of the disks, with blanks between}"
 . lib/hosts/disks.sh
 
 disks_fit() {
   local path all name content numbers
-  # from before the host joined: on one that replaces another, this cluster's monitor is there at once
+  # Only files older than the join are leftovers: this cluster's monitor starts on a replacement host immediately.
   if ! has_own_ceph && [ -n "$(find /var/lib/rook -mindepth 1 -name slipway-leftovers -prune -o ! -newer /etc/kubernetes/pki/ca.crt -print -quit 2> /dev/null)" ]; then
     echo '/var/lib/rook contains files from another Ceph cluster, which prevent the monitor from starting. If they are not needed, delete the directory'
     return 1

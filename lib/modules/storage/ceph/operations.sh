@@ -1,5 +1,5 @@
 #!/bin/bash
-# What operations on a host ask of Ceph.
+# Ceph's hooks for host operations.
 : "${node?that is drained}"
 
 # Flags that Rook sets for a drain are warnings too, so only the checks about data count.

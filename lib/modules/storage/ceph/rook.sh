@@ -1,5 +1,5 @@
 #!/bin/bash
-# Functions of bash that bring Rook onto the cluster and ask for it, by kubectl.
+# Installs Rook and checks its state through kubectl.
 : "${loop?true where a disk is a loop device, else false}"
 . lib/runbook/last-warning.sh
 

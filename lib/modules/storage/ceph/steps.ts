@@ -44,7 +44,7 @@ has_own_ceph && disks_fit >/dev/null || exit 1`,
     act: `${state}
 disks_fit >&2
 if ! has_own_ceph; then
-  # Ceph's daemons of before this moment had the disks of another host of this name
+  # OSDs older than this timestamp belong to a previous host with the same name.
   kubectl --kubeconfig ${kubeletKubeconfig} annotate --overwrite node ${quote(name)} "slipway.io/ceph-since=$(date -u +%FT%TZ)" >/dev/null
   install -D -m 0644 ${pki}/ca.crt "$ceph_stamp"
 fi`,
@@ -135,7 +135,7 @@ rook annotate --overwrite ${object} ${checksumAnnotation}=${sum} >/dev/null
 ${made.make}`,
     verify: `${state}
 ${waitFor}
-# it takes minutes, and each look takes processor time from it
+# Poll slowly: startup takes minutes, and each check competes with it for CPU.
 slowly() { as_wanted || { sleep 4; return 1; }; }
 wait_for 1500 Ceph slowly
 echo "Ceph is running: $(ceph health)"`,

@@ -43,12 +43,12 @@ command -v kubectl >/dev/null || exit 1
 runs >/dev/null 2>&1 || exit 1`,
     act: `${state}
 ${made.refuse}
-# a volume whose claim is gone, with its namespace perhaps, is bound to no other
+# A Released volume can't be bound to a new claim.
 [ "$(kubectl get persistentvolume slipway-${exportRootVolumeName(storage)} --ignore-not-found -o 'jsonpath={.status.phase}')" != Released ] || kubectl delete persistentvolume slipway-${exportRootVolumeName(storage)}
 kubectl apply --server-side --force-conflicts -f ${manifests}
 kubectl -n ${namespace} annotate --overwrite deployment ${deploymentName} ${checksumAnnotation}=@{sha256:${manifests}} >/dev/null
 ${made.make}
-# mounts of exports that an earlier plan had; nothing on a server is touched
+# Remove the volumes of previously configured exports. Data on the servers is retained.
 kubectl -n ${namespace} delete persistentvolumeclaims -l 'slipway.io/nfs-root,slipway.io/nfs-root!=${exportRootVolumeName(storage)}' --wait=false
 kubectl delete persistentvolumes -l 'slipway.io/nfs-root,slipway.io/nfs-root!=${exportRootVolumeName(storage)}' --wait=false`,
     verify: `${state}

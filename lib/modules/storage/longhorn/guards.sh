@@ -2,7 +2,7 @@
 # Checks before the install changes a running Longhorn. Each prints why it refuses.
 : "${percent?over-provisioning of the plan}"
 
-volumes_fit() { # below what is allocated, Longhorn would neither create nor rebuild a replica
+volumes_fit() { # with a limit below the allocated space, Longhorn can't create or rebuild replicas
   local seen
   seen=$(kubectl get customresourcedefinition nodes.longhorn.io --ignore-not-found -o name) || return 1
   [ -n "$seen" ] || return 0

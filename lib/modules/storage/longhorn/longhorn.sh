@@ -1,7 +1,7 @@
 #!/bin/bash
-# Functions of bash that bring Longhorn onto the cluster and ask for it, by kubectl.
+# Installs Longhorn and checks its state through kubectl.
 . lib/runbook/last-warning.sh
-without_replaced() { # upstream's manifest on standard input, without the two ConfigMaps that the plan has its own of
+without_replaced() { # filters the upstream manifest on stdin, removing the two ConfigMaps that Slipway generates
   awk 'function end() {
       if (text !~ /\n  name: longhorn-(default-setting|storageclass)\n/) printf "%s---\n", text
       text = ""
@@ -12,7 +12,7 @@ without_replaced() { # upstream's manifest on standard input, without the two Co
 }
 longhorn_runs() {
   local name seen ready updated of
-  # the first one makes the second
+  # The CSI plugin is deployed only after the manager runs.
   for name in longhorn-manager longhorn-csi-plugin; do
     seen=$(kubectl -n longhorn-system get daemonset "$name" --ignore-not-found -o 'jsonpath={.status.numberReady} {.status.desiredNumberScheduled} {.status.updatedNumberScheduled}') || return 1
     # Kubernetes omits the number of updated pods while it is 0, so it comes last.
@@ -31,7 +31,7 @@ longhorn_runs() {
 has_trim() {
   [ -n "$(kubectl -n longhorn-system get recurringjobs.longhorn.io slipway-trim --ignore-not-found -o name)" ] || { echo 'the trim job is missing'; return 1; }
 }
-disks() { # of nodes that are in the cluster, a line each: NODE DISK READY REASON MESSAGE
+disks() { # prints NODE DISK READY REASON MESSAGE for each disk of a current node
   kubectl -n longhorn-system get nodes.longhorn.io -o 'go-template={{range .items}}{{$node := .metadata.name}}{{$gone := false}}
 {{- range .status.conditions}}{{if and (eq .type "Ready") (eq (print .reason) "KubernetesNodeGone")}}{{$gone = true}}{{end}}{{end}}
 {{- if not $gone}}{{range $disk, $is := .status.diskStatus}}{{range $is.conditions}}{{if eq .type "Ready"}}{{$node}} {{$disk}} {{.status}} {{or .reason "-"}} {{.message}}{{"\n"}}{{end}}{{end}}{{end}}{{end}}{{end}}'

@@ -1,6 +1,6 @@
 #!/bin/bash
-# `take_new_disks`: Longhorn puts no copy on a host that was set up anew, or whose disk was replaced: it waits for the disk that it knew. This gives that
-# one up, with the copies that were on it, and enters the folder as a new disk. Longhorn refuses while it is busy, so this is called until all is Ready.
+# `take_new_disks` re-registers the data folder after a host is reinstalled or its disk is replaced, and discards the old disk's replicas.
+# Otherwise Longhorn waits for the old disk forever. It rejects changes while busy, so call this until all disks are Ready.
 : "${folder?with the copies, on each host}"
 
 take_new_disks() {
@@ -15,7 +15,7 @@ take_new_disk() { # NODE DISK
   local longhorn=(kubectl -n longhorn-system) path reserved uuid seen lost copy volume
   seen=$("${longhorn[@]}" get nodes.longhorn.io "$1" -o "jsonpath={.spec.disks.$2.path} {.spec.disks.$2.storageReserved} {.status.diskStatus.$2.diskUUID}") || return 1
   read -r path reserved uuid <<< "$seen"
-  # Other disks are those of the cluster's administrator.
+  # Leave disks that an administrator added unchanged.
   [ "${path%/}" = "$folder" ] && [ -n "$uuid" ] || return 0
   seen=$("${longhorn[@]}" get replicas.longhorn.io -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.volumeName} {.spec.diskID} healthy={.spec.healthyAt} failed={.spec.failedAt}{"\n"}{end}') || return 1
   lost=$(awk -v disk="$uuid" '$3 == disk { print $1, $2 }' <<< "$seen")

@@ -1,5 +1,5 @@
 #!/bin/bash
-# What operations on a host ask of Longhorn.
+# Longhorn's hooks for host operations.
 : "${node?that is drained or removed}"
 . lib/modules/storage/longhorn/replicas.sh
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `in_step`: 0 when the primary's last copy was whole, else why not.
+# `in_step` succeeds if the primary's last sync completed, and otherwise prints the reason.
 in_step() {
   local state=/var/lib/slipway/nfs
   systemctl is-active --quiet slipway-nfs-copy.service || { echo 'slipway-nfs-copy.service is not running'; return 1; }

@@ -1,5 +1,6 @@
 #!/bin/bash
-# `copy_once`: the secondary gets the exported folder as it is now. Never from a folder without the pair's mark, nor onto one with another: an empty disk would empty the copy.
+# `copy_once` syncs the export to the standby. The source must have the pair's marker, and the target must not have another one: syncing
+# from an empty disk would erase the copy.
 : "${path?the exported folder}"
 : "${peer?ADDRESS:PORT at which the other host receives}"
 state=/var/lib/slipway/nfs mark=$path/.slipway-pair receiver=rsync://slipway@$peer/volumes

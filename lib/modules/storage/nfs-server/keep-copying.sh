@@ -1,5 +1,5 @@
 #!/bin/bash
-# The service of the primary: a copy, a pause, and so on. Why the last one failed stays in a file, for the cluster's page.
+# The primary's sync loop. Writes the last error to a file for the cluster page.
 : "${seconds?between the end of a copy and the next}"
 . lib/modules/storage/nfs-server/copy.sh
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Makes this host the primary of a new pair, or gives the one that it is its new settings.
+# Makes this host the primary of a new NFS pair, or updates the existing primary's settings.
 : "${secondary?its name}"
 . lib/runbook/wait-for.sh
 . lib/modules/storage/nfs-server/roles.sh

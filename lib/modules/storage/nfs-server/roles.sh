@@ -1,10 +1,11 @@
 #!/bin/bash
-# `lead` and `follow` give a host its part in the pair, `leads` and `follows` ask for it. Only a secondary takes copies: so a primary that comes back after a switch overwrites nothing.
+# `lead` and `follow` set the host's role in the NFS pair; `leads` and `follows` check it. Only a standby accepts syncs, so an old primary
+# that returns after a switch can't overwrite data.
 : "${path?the exported folder}"
 state=/var/lib/slipway/nfs exports=/etc/exports.d/slipway.exports
 
 role() { cat $state/role 2> /dev/null || true; }
-note() { # FILE TEXT, also for after a power cut
+note() { # FILE TEXT: writes durably
   echo "$2" > "$1.new"
   sync "$1.new"
   mv "$1.new" "$1"
@@ -39,7 +40,7 @@ leads() {
 follow() {
   systemctl disable --now --quiet slipway-nfs-copy.service
   stop_serving
-  # what it has is a whole copy of that moment
+  # A demoted primary has a complete copy as of its last sync.
   [ ! -f $state/copied ] || [ "$(role)" != primary ] || cp -p $state/copied "$path/.slipway-copied"
   note $state/role secondary
   systemctl enable --quiet slipway-nfs-receive.service

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Makes this host the secondary: a new one, or the primary of before a switch. Copies overwrite its folder, so what else it has is refused or kept.
+# Makes a new host or a former primary the standby. Syncs overwrite its folder, so existing data is either backed up or stops the step.
 : "${since?when the primary of the plan became it, seconds since the epoch; 0 for a new one}"
 : "${primary?its name}"
 . lib/modules/storage/nfs-server/roles.sh
@@ -14,7 +14,7 @@ if [ "$(role)" = primary ]; then
     echo "This host became the primary after $primary, so it has the newer data. Run Switch NFS to this host, which also corrects the plan" >&2
     exit 1
   fi
-  # Links, which take no space: a copy replaces files, and never writes into them.
+  # Hard links use no space, and are safe because rsync replaces files instead of modifying them.
   aside=$path/.slipway-set-aside/$(date -u +%Y%m%dT%H%M%SZ)
   mkdir -p "$aside"
   find "$path" -mindepth 1 -maxdepth 1 ! -name '.slipway-*' ! -name lost+found -exec cp -al -t "$aside" {} +

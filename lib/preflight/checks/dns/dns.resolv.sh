@@ -1,11 +1,11 @@
 #!/bin/bash
-# Servers of the file that kubelet gives to pods.
+# Prints the name servers in the resolv.conf that the kubelet passes to pods.
 : "${file?the file, empty for the one that kubeadm chooses}"
 . lib/hosts/readings.sh
 
 if [ -z "$file" ]; then
   file=/etc/resolv.conf
-  # where systemd-resolved runs: the servers that it asks itself
+  # With systemd-resolved, use its upstream servers.
   resolved=/run/systemd/resolve/resolv.conf
   see_processes
   if [[ $processes == *' systemd-resolve'$'\n'* ]] && [ -e $resolved ]; then file=$resolved; fi

@@ -1,11 +1,11 @@
 #!/bin/bash
-# A name that no host has, asked below each search domain: `domain DOMAIN BYTES` with the server's answer. Asked by hand over UDP: getent can't
-# tell "no such name" from a server that doesn't answer, and the latter must not turn green.
+# Queries a nonexistent name in each search domain, and prints the response as `domain DOMAIN BYTES`. Uses raw UDP, because getent can't
+# distinguish NXDOMAIN from a timeout, which must not pass.
 servers=() domains=()
 while read -r word rest || [ -n "$word" ]; do
   case $word in
     nameserver) servers+=("${rest%% *}") ;;
-    # the last of them counts
+    # The last entry takes precedence.
     search | domain) read -r -a domains <<< "$rest" ;;
   esac
 done < /etc/resolv.conf

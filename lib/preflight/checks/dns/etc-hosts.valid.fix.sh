@@ -1,5 +1,5 @@
 #!/bin/bash
-# /etc/hosts without wrong names of the plan, and with localhost. Slipway's own block stays as it is.
+# Removes incorrect entries for the plan's hosts from /etc/hosts, and adds localhost. Slipway's block is unchanged.
 : "${wanted?NAME=ADDRESS, with blanks between}"
 : "${own?the name of this host}"
 

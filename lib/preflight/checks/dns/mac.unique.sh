@@ -1,5 +1,6 @@
 #!/bin/bash
-# MAC addresses of hardware, and of whatever carries the internal address: bridges of Docker and libvirt have the same on many hosts.
+# Prints the MAC addresses of physical interfaces and of the one with the internal address. Docker and libvirt bridges are skipped, because
+# theirs often repeat across hosts.
 : "${address?the internal address of the host}"
 . lib/hosts/readings.sh
 

@@ -1,5 +1,6 @@
 #!/bin/bash
-# $containers: how many run beside Kubernetes. Docker's are those of containerd's namespace moby; CRI-O's each have a conmon.
+# Sets $containers to the number of running containers outside Kubernetes. Docker uses containerd's moby namespace; CRI-O runs one conmon
+# per container.
 containers=0
 for task in {/run/containerd,/run/docker/containerd/daemon}/io.containerd.runtime.v2.task/moby/*; do
   [ ! -e "$task" ] || containers=$((containers + 1))

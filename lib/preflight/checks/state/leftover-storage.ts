@@ -2,8 +2,8 @@ import { resolveDataPath } from '@/lib/plan/hosts/data-folder';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 import { quote } from '@/lib/text/quote';
 import type { CheckContext, HostCheck } from '../../check';
-import { runsKubernetes } from '../applies';
 import { checkScript } from '../../host-script';
+import { runsKubernetes } from '../applies';
 import { hasInstallStarted } from '../ownership';
 import { findPathsScript, leftover } from './leftover';
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Takes chains of an earlier Kubernetes out of the rules of each backend.
+# Removes a previous cluster's chains from each iptables backend.
 : "${prefixes?beginnings of their names, with | between}"
 
 for family in iptables iptables-legacy iptables-nft ip6tables; do

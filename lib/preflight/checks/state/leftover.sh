@@ -1,5 +1,5 @@
 #!/bin/bash
-# Before a search for what an earlier installation left: whose Kubernetes this is, and what runs.
+# Common start of the leftover checks: reads the cluster's owner and the running processes.
 : "${live?programs that count, a regular expression}"
 . lib/hosts/readings.sh
 . lib/preflight/checks/ownership.sh

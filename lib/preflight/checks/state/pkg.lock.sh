@@ -1,6 +1,6 @@
 #!/bin/bash
-# Which package manager works: `held PID PROGRAM FILE`. Of a lock by fcntl(2) the kernel tells device and inode; Btrfs shows another device to
-# stat, and there the program's name decides.
+# Prints `held PID PROGRAM FILE` for each active package manager. fcntl(2) locks are matched by device and inode. On Btrfs, stat reports a
+# different device, so the program name is used.
 . lib/hosts/readings.sh
 
 declare -A paths devices
@@ -8,7 +8,7 @@ name_of() { comm='?'; { IFS= read -r comm < "/proc/$1/comm"; } 2> /dev/null; }
 places='' files=()
 for path in /var/lib/dpkg/lock-frontend /var/lib/dpkg/lock /var/lib/apt/lists/lock /var/cache/apt/archives/lock \
   /var/lib/rpm/.rpm.lock /usr/lib/sysimage/rpm/.rpm.lock; do [ ! -e "$path" ] || files+=("$path"); done
-# where nothing is locked, no file has to be looked up
+# Skip stat if there are no locks.
 if [ ${#files[@]} -gt 0 ] && read -r _ < /proc/locks; then places=$(stat -c '%i %d %n' "${files[@]}" 2> /dev/null); fi
 while read -r inode device path; do
   [ -n "$path" ] || continue
@@ -25,7 +25,7 @@ while read -r _ _ _ _ pid place _ _; do
   esac
   echo "held $pid $comm ${paths[$inode]}"
 done < /proc/locks
-# these hold the process' number while it works, and stay behind when it was killed
+# A PID file can be stale if its process was killed.
 for path in /var/run/yum.pid /var/lib/dnf/rpmdb_lock.pid /var/cache/dnf/{metadata,download}_lock.pid; do
   pid=
   { IFS= read -r pid < "$path"; } 2> /dev/null
@@ -36,7 +36,7 @@ done
 see_processes
 while read -r pid comm; do
   case $comm in
-    # on Ubuntu a helper that only waits for the shutdown is always there
+    # Ignore Ubuntu's shutdown helper, which always runs.
     unattended-upgr) grep -qsz -e '^--wait-for-signal$' "/proc/$pid/cmdline" || echo "held $pid $comm -" ;;
     dnf-automatic | yum-cron) echo "held $pid $comm -" ;;
   esac

@@ -1,9 +1,9 @@
 #!/bin/bash
-# `put_aside PATH…` moves what an earlier installation left, so that nothing is lost that turns out to be needed; on another file system or
-# below a mount it refuses. Ends the script while a container, an API server or an etcd runs.
+# `put_aside PATH…` moves leftovers of a previous installation to a backup folder, and refuses to cross mounts. The script exits if a
+# container, an API server or etcd is running.
 : "${live?programs that count, a regular expression}"
 
-# a process that is gone by now fails the pipe
+# cat fails if a process exits meanwhile.
 found=$(cat /proc/[0-9]*/comm 2> /dev/null | grep -xE "$live" | sort -u) || true
 if [ -n "$found" ]; then echo "${found//$'\n'/, } runs on this host: nothing is removed" >&2; exit 1; fi
 aside=/var/lib/slipway/leftovers/$(date -u +%Y%m%dT%H%M%SZ)

@@ -1,6 +1,6 @@
 #!/bin/bash
-# What apt's lists say of packages, and `answers URL|SUITE` for each repository that can be had. That is asked by apt's own way there, with its
-# proxies and logins: for the file with which a renewal of the lists begins. All are asked at once.
+# Prints apt's package candidates, and `answers URL|SUITE` for each reachable repository. Release files are fetched in parallel through apt,
+# with its proxies and credentials.
 : "${names?packages, with blanks between}"
 : "${fetch?yes to download the lists if the host has none}"
 . lib/runbook/packages/apt.sh
@@ -25,7 +25,7 @@ case $policy in *'Installed: (none)'*) folder=$(mktemp -d /run/slipway-repositor
 # URL SUITE
 ask() {
   local base=$1 file
-  # a list of mirrors: the first stands for all
+  # For a mirror list, test only the first mirror.
   case $1 in mirror+file:*) base=${1#mirror+file:}; base=$(grep -m 1 -oE '^[a-z]+://[^[:space:]]+' "/${base##/}") ;; esac
   for file in InRelease Release; do
     timeout 6 /usr/lib/apt/apt-helper -o APT::Sandbox::User=root -o Acquire::Retries=0 \

@@ -1,15 +1,15 @@
 #!/bin/bash
-# `proxy KIND WHERE URL` and `bypass WHERE LIST` for each place where processes of the install get theirs: this session (kubeadm copies it into
-# static pods), /etc/environment, systemd's own environment, and units of containerd and kubelet. Package managers have a proxy of their own
-# and no list. Users and passwords never leave the host.
+# Prints `proxy KIND WHERE URL` and `bypass WHERE LIST` for each source of proxy settings: this session (kubeadm copies it into static
+# pods), /etc/environment, systemd, and the containerd and kubelet units. Package managers have separate proxies without a bypass list.
+# Credentials never leave the host.
 . lib/hosts/readings.sh
 
-# URL: $clean
+# URL: sets $clean to the URL without credentials.
 without_secret() {
   clean=${1//[\"\']/}
   local scheme='' rest=$clean
   case $clean in *://*) scheme=${clean%%://*}:// rest=${clean#*://} ;; esac
-  # up to the last at-sign, wherever it is: a password may hold a slash
+  # Strip up to the last @, because a password may contain a slash.
   rest=${rest##*@}
   clean=$scheme${rest%%/*}
 }
@@ -37,7 +37,7 @@ print_proxies() {
     [ -r "$file" ] || continue
     while IFS= read -r line || [ -n "$line" ]; do
       line=${line#Environment=}; line=${line#\"}; line=${line%\"}
-      # several may stand on one line
+      # A line can contain several assignments.
       while [[ $line =~ (^|[[:space:]\"])((http|https|all|no|HTTP|HTTPS|ALL|NO)_(proxy|PROXY)=([^[:space:]\"]*)) ]]; do
         setting "$file" "${BASH_REMATCH[2]}"
         line=${line#*"${BASH_REMATCH[2]}"}

@@ -1,5 +1,5 @@
 #!/bin/bash
-# /etc/environment with both spellings of the list, and what is missing in it.
+# Adds the missing entries to no_proxy and NO_PROXY in /etc/environment.
 : "${missing?entries, with commas between}"
 
 awk -v missing="$missing" '

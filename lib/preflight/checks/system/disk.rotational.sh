@@ -1,5 +1,5 @@
 #!/bin/bash
-# Whether the disk below a folder rotates. The device is known by its number in /sys; for btrfs, whose numbers are its own, by its name.
+# Reports whether a folder's disk is rotational. Finds the device in /sys by number, or by name for Btrfs, whose device numbers are virtual.
 : "${folder?where the data will be}"
 . lib/hosts/readings.sh
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The real name of each folder. Of what is no link itself and below none, it need not be asked for.
+# Prints each folder's real path, resolving only those that contain a symlink.
 : "${folders?folders, with blanks between them}"
 
 for folder in $folders; do

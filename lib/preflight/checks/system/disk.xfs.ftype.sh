@@ -1,5 +1,5 @@
 #!/bin/bash
-# The kind of file system that containerd's data is on, and what xfs says of itself.
+# Prints the file system type of containerd's data folder, and its parameters if it is XFS.
 : "${folder?where the data of containerd will be}"
 . lib/hosts/readings.sh
 

@@ -1,9 +1,9 @@
 #!/bin/bash
-# What the kernel has of some modules. Loads nothing: `modprobe -n` only says what it would do, and exits 0 for what is built in.
+# Reports the state of kernel modules without loading them. `modprobe -n` is a dry run, and succeeds for built-in modules.
 : "${parts?MODULE:OPTION, with blanks between: a module and its CONFIG_ option}"
 . lib/hosts/readings.sh
 
-# MODULE: whether what it brings is there, which it may be without a module
+# MODULE: succeeds if the feature is available, whether loaded or built in.
 is_there() {
   local name
   case $1 in
@@ -16,7 +16,7 @@ is_there() {
     *) false ;;
   esac
 }
-# $kernel_options: CONFIG_ lines of what is built in; '' where the host doesn't say
+# $kernel_options: the CONFIG_ lines of built-in features, or empty if unavailable
 see_kernel_options() {
   [ -z "${kernel_options+x}" ] || return 0
   local file
@@ -40,7 +40,7 @@ state_of() {
     else echo loadable
     fi
   else
-    # no modules: what isn't built in isn't there
+    # Without loadable modules, only built-in features are available.
     see_kernel_options
     if [ -z "$kernel_options" ]; then echo unknown
     elif [[ $kernel_options == *$'\n'"CONFIG_$2=y"* ]]; then echo builtin

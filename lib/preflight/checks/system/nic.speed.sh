@@ -1,5 +1,5 @@
 #!/bin/bash
-# Addresses, and the speed of each network card as it says.
+# Prints the IP addresses and each interface's reported link speed.
 . lib/hosts/readings.sh
 
 see_addresses; printf '%s\n' "$addresses"

@@ -30,7 +30,7 @@ const systemd = hostCheck({
   replaces: ['plan.host.systemd'],
   script: () => `if [ -d /run/systemd/system ]; then echo booted; else echo 'not booted'; fi
 see_manager
-# what isn't running can still say its version
+# The version is available even if systemd isn't running.
 if [ -n "$manager" ]; then printf '%s\\n' "$manager"; else systemctl --version 2>/dev/null; fi`,
   judge: (reading) => {
     const [booted, ...rest] = linesOf(reading.stdout);

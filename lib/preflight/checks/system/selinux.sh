@@ -1,5 +1,5 @@
 #!/bin/bash
-# SELinux as the kernel has it (1, 0 or absent: its file system is mounted where it is on), as it will be after the next boot, and labels.
+# Prints the current SELinux mode (1, 0 or absent), the mode at the next boot, and file labels.
 : "${paths?what has a label, with blanks between}"
 
 if [ -r /sys/fs/selinux/enforce ]; then

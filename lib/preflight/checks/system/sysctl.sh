@@ -1,5 +1,5 @@
 #!/bin/bash
-# Settings of the kernel as they are now, and lines of files that set them at boot: FILE:LINE.
+# Prints current sysctl values, and the lines that set them at boot as FILE:LINE.
 : "${keys?names as sysctl has them, with blanks between}"
 
 pattern=
@@ -9,7 +9,7 @@ for key in $keys; do
   echo "now $key $value"
   pattern+="|${key//./[./]}"
 done
-# a file hides those of the same name in folders after its own, also when it is empty or a link to /dev/null
+# A file masks those of the same name in later folders, even if it is empty or links to /dev/null.
 declare -A files
 for path in {/etc,/run,/usr/local/lib,/usr/lib}/sysctl.d/*.conf; do [ -n "${files[${path##*/}]-}" ] || files[${path##*/}]=$path; done
 grep -HsE "^[[:space:]]*-?(${pattern#|})[[:space:]]*=" "${files[@]}" /etc/sysctl.conf || true

@@ -1,5 +1,5 @@
 #!/bin/bash
-# What keeps the clock, whether the kernel's is kept, and by how much it is off, as the daemon says.
+# Prints the time service, the kernel's synchronization status and the offset that the service reports.
 : "${units?daemons that keep clocks, with blanks between}"
 . lib/hosts/readings.sh
 

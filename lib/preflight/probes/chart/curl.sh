@@ -1,7 +1,7 @@
 #!/bin/bash
-# One question by the host's own curl, through the proxies that helm will go through. Prints the answer, and behind it a line
-# `@@answer <curl's exit status> <HTTP status> <challenge>`; the last with blanks as they came. curl's configuration comes by stdin, because
-# everybody on a host can read command lines. Exits 42 without curl.
+# Sends one request with the host's curl, through the proxies that Helm will use. Prints the response, then
+# `@@answer <curl exit status> <HTTP status> <challenge>`. The configuration arrives on stdin, because all users can read command lines.
+# Exits with 42 if curl is missing.
 : "${url?what is asked for}"
 : "${ca?PEM that the server has to prove itself against, empty for what the host trusts}"
 : "${seconds?that it may take}"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Says how the members of etcd are, before one of them is asked for a snapshot.
+# Prints the status of the etcd members before a snapshot.
 . lib/runbook/kubernetes/etcd-snapshot/member.sh
 
 for address in $addresses; do etcd_votes "$address" || true; done

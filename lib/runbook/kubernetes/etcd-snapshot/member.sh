@@ -1,6 +1,6 @@
 #!/bin/bash
-# `member_to_ask`: the address of a member of etcd that votes, this host's own first. Without a quorum none votes: then one that answers, which
-# has everything but the last moments.
+# `member_to_ask` prints the address of a voting etcd member, preferably the local one. Without quorum it uses any reachable member, which
+# may lack the latest writes.
 : "${addresses?of the members, this host first, with spaces between; empty where others run etcd}"
 . lib/runbook/kubernetes/etcd.sh
 addresses=${addresses:-$(etcd_servers)}

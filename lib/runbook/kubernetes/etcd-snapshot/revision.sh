@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints etcd's revision. The snapshot is taken afterwards: it has this one.
+# Prints etcd's revision. The snapshot is taken later, so it includes this revision.
 . lib/runbook/kubernetes/etcd-snapshot/member.sh
 
 member=$(member_to_ask) || exit 1

@@ -4,6 +4,6 @@
 
 set -o pipefail
 member=$(member_to_ask) || exit 1
-# a member that sends nothing for a minute is given up
+# Abort if the member sends no data for a minute.
 etcd_curl "$member" maintenance/snapshot '{}' -N --connect-timeout 5 --speed-limit 1 --speed-time 60 |
   sed -n 's/.*"blob":"\([^"]*\)".*/\1/p' | base64 -d

@@ -1,6 +1,6 @@
 #!/bin/bash
-# One HTTP request by the host itself, so that the way from the console to it isn't in the time: by /dev/tcp, or by openssl for https. The
-# headers come by stdin, the login is among them. Prints the status line, the bytes of the answer and nanoseconds; exits 42 without openssl.
+# Times one HTTP request from the host, using /dev/tcp or openssl. Headers, including credentials, arrive on stdin. Prints the status line,
+# the response size and the duration in nanoseconds. Exits with 42 if openssl is missing.
 : "${host?of the registry}"
 : "${port?of the registry}"
 : "${scheme?http: or https:}"

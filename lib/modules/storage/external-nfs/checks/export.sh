@@ -1,12 +1,11 @@
 #!/bin/bash
-# What one host does with a mounted export. It prints a line per fact, holds the lock until its stdin ends, and then takes away what it made.
-# `mount_export` (mount.sh) is there already.
+# Tests an NFS export and prints one line per result. Holds a file lock until stdin closes, then cleans up. The caller includes mount.sh.
 : "${lock?name of the file that all hosts lock, the same on each}"
 : "${nonce?part of the name of the folder that it makes}"
 
-# with the minutes after which a later run removes what was left
+# A later run deletes test folders older than `minutes`.
 prefix=.slipway-preflight- minutes=10
-# the folder of in-namespace.sh
+# Set by in-namespace.sh.
 work=${work:?}
 at=$work/at locks=yes mine=
 mkdir "$at"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs a script in a mount namespace of its own: what it mounts is gone with its last process, however that ends. It has a folder, $work.
+# Runs a script in a private mount namespace, so that its mounts disappear when it exits. $work is its temporary folder.
 : "${script?bash}"
 
 work=$(mktemp -d /run/slipway-preflight.XXXXXX) || exit 1

@@ -1,6 +1,6 @@
 #!/bin/bash
-# `mount_export FOLDER` mounts an NFS export there by whatever this kernel has: mount.nfs where it is installed, else the kernel's own client, which
-# takes the address of the server as an option. Version 3 locks need rpc.statd, and mount.nfs to start it.
+# `mount_export FOLDER` mounts an NFS export with mount.nfs, or directly through the kernel client if that is missing. NFSv3 locking needs
+# rpc.statd, which mount.nfs starts.
 : "${server?the name or address of the server}"
 : "${path?of the export}"
 : "${version?3, 4, 4.1 or 4.2}"
