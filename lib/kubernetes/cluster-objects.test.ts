@@ -106,6 +106,23 @@ it('lists the StatefulSet pods that are stuck on an unreachable node', () => {
 });
 
 it.each([
+  [true, ['a/nfs', 'a/staying']],
+  [false, ['a/longhorn', 'a/nfs', 'a/staying']],
+])('if Longhorn deletes evicted pods (%s), the stuck pods are %j', (freesPods, stuck) => {
+  const objects = new ClusterObjects(freesPods);
+  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db', uid: '1', controller: true }];
+  objects.storageClass({ metadata: { name: 'fast' }, provisioner: 'driver.longhorn.io' });
+  for (const [name, storageClassName] of Object.entries({ longhorn: 'fast', staying: 'fast', nfs: 'nfs' })) {
+    const volumes = [{ name, persistentVolumeClaim: { claimName: name } }];
+    const tolerations = name === 'staying' ? [{ key: 'node.kubernetes.io/unreachable', operator: 'Exists' }] : [];
+    objects.pod({ ...pod(name, { volumes, tolerations }), metadata: { namespace: 'a', name, ownerReferences } });
+    objects.claim({ metadata: { namespace: 'a', name }, spec: { storageClassName } });
+  }
+  objects.node({ ...node(), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } });
+  expect(objects.reading().nodes[0]?.stuckPods).toEqual(stuck);
+});
+
+it.each([
   ['a backup’s pod', { 'slipway.io/volume-pod': 'true' }, 0],
   ['another platform pod', {}, 1],
 ])('%s with labels %o counts as %i waiting for storage', (_title, labels, waiting) => {

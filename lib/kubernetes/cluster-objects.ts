@@ -4,7 +4,9 @@ import { nodeReady, podReady } from './cluster-state';
 import type { ClaimStatusSummary, ClusterObjectsSnapshot, NodeSnapshot } from './objects-reading';
 import { controllerKind, isDeletedByOutOfServiceTaint } from './out-of-service';
 import { podRequests, quantityToNumber, type Requests } from './pod-requests';
+import { isEvictable } from './tolerations';
 import { isPlatform } from './workloads/reading';
+import { longhornDriver } from './workloads/volume-replicas';
 
 /** A compact pod summary, since a large cluster has thousands of pods. */
 type PodSeen = Requests & {
@@ -18,6 +20,7 @@ type PodSeen = Requests & {
   ceph: boolean;
   /** The pod's `namespace/name`, if it is a StatefulSet pod that the out-of-service taint would delete. */
   stateful: string | null;
+  evictable: boolean;
   /** The pod's PersistentVolumeClaims, as `namespace/name`. */
   claims: string[];
 };
@@ -41,6 +44,12 @@ export class ClusterObjects {
   readonly #pods = new Map<string, PodSeen>();
   readonly #claims = new Map<string, Omit<ClaimStatusSummary, 'wanted'>>();
   readonly #classes = new Map<string, ClusterObjectsSnapshot['classes'][number]>();
+  readonly #freesPods: boolean;
+
+  /** @param freesPods whether Longhorn is set to delete the evicted pods of its volumes from a failed node */
+  constructor(freesPods = false) {
+    this.#freesPods = freesPods;
+  }
 
   node(node: V1Node): void {
     this.#nodes.set(keyOf(node), node);
@@ -86,11 +95,16 @@ export class ClusterObjects {
       readyOn: nodesOf(of, true),
       unreadyOn: nodesOf(of, false),
     });
-    const isMovable = ({ claims }: PodSeen) =>
-      claims.every((key) => this.#claims.get(key)?.storageClass !== 'local-path');
+    const needsConfirmation = ({ claims, evictable }: PodSeen) => {
+      const classes = claims.map((key) => this.#claims.get(key)?.storageClass);
+      const onLonghorn = classes.some(
+        (name) => this.#classes.get(keyOf({ metadata: { name } }))?.provisioner === longhornDriver,
+      );
+      return !classes.includes('local-path') && !(this.#freesPods && onLonghorn && evictable);
+    };
     return {
       nodes: [...this.#nodes.values()]
-        .map((node) => nodeReading(node, on.get(node.metadata?.name ?? '') ?? [], isMovable))
+        .map((node) => nodeReading(node, on.get(node.metadata?.name ?? '') ?? [], needsConfirmation))
         .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
       claims: [...this.#claims].map(([key, claim]) => ({ ...claim, wanted: wanted.has(key) })),
       classes: [...this.#classes.values()],
@@ -122,6 +136,7 @@ function podSeen(pod: V1Pod): PodSeen {
     longhorn: metadata?.namespace === 'longhorn-system' && metadata.labels?.app === 'longhorn-manager',
     ceph: metadata?.namespace === 'rook-ceph' && /^rook-ceph-(osd|mon)$/.test(metadata.labels?.app ?? ''),
     stateful: controllerKind(pod) === 'StatefulSet' && isDeletedByOutOfServiceTaint(pod) ? keyOf(pod) : null,
+    evictable: isEvictable(pod),
     claims: claims.map((name) => `${metadata?.namespace ?? ''}/${name}`),
   };
 }
@@ -140,7 +155,7 @@ function claimSeen({ metadata, spec, status }: V1PersistentVolumeClaim): Omit<Cl
   };
 }
 
-function nodeReading(node: V1Node, pods: PodSeen[], isMovable: (pod: PodSeen) => boolean): NodeSnapshot {
+function nodeReading(node: V1Node, pods: PodSeen[], needsConfirmation: (pod: PodSeen) => boolean): NodeSnapshot {
   const { metadata, spec, status } = node;
   const allocatable = status?.allocatable ?? {};
   const sum = (what: keyof Requests) => pods.reduce((total, pod) => total + pod[what], 0);
@@ -151,7 +166,7 @@ function nodeReading(node: V1Node, pods: PodSeen[], isMovable: (pod: PodSeen) =>
   const stuckPods =
     nodeReady(node) === 'unknown'
       ? pods
-          .filter(isMovable)
+          .filter(needsConfirmation)
           .flatMap(({ stateful }) => stateful ?? [])
           .sort()
       : [];

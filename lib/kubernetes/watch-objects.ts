@@ -10,6 +10,8 @@ import { WorkloadStore } from './workloads/store';
 export type WatchObjectsOptions = {
   api: ApiClient;
   signal: AbortSignal;
+  /** Whether the plan's storage deletes its pods from a failed node. */
+  freesPods?: boolean;
   /** Minimum milliseconds between `changed` calls. Default: 500. */
   everyMs?: number;
   /** Receives the current state once the initial listing is complete. */
@@ -29,7 +31,7 @@ type Handler<T> = { seen: (object: T) => void; gone: (object: T) => void };
 export async function watchObjects(options: WatchObjectsOptions): Promise<void> {
   const { api, signal, everyMs = 500, changed, away, workloads } = options;
   const client = new WatchClient(api.config, signal);
-  const objects = new ClusterObjects();
+  const objects = new ClusterObjects(options.freesPods);
   const store = new WorkloadStore();
   const watches: { works: boolean; essential: boolean }[] = [];
   let timer: NodeJS.Timeout | null = null;

@@ -3,6 +3,8 @@ import type { z } from 'zod';
 import { askCluster } from '@/lib/cluster/open-reader';
 import { nodeReady } from '@/lib/kubernetes/cluster-state';
 import { outOfService } from '@/lib/kubernetes/out-of-service';
+import { longhornDriver } from '@/lib/kubernetes/workloads/volume-replicas';
+import { traitsOf } from '@/lib/modules/of-plan';
 import { isReachedBySsh } from '@/lib/plan/hosts/ssh-hosts';
 import { isDedicatedEtcdHost } from '@/lib/plan/kubernetes/etcd-layout';
 import { loadKubeadmCluster } from '../installed-by-kubeadm';
@@ -85,6 +87,11 @@ export async function prepareHostOff(
         host: host.name,
         pods,
         localClaims: volumesPinnedToHost(host.name, nodes, volumes).map(({ claim }) => claim),
+        freedClaims: volumes
+          .filter(
+            ({ spec }) => spec?.csi?.driver === longhornDriver && traitsOf('storage', plan.storage.kind).freesPods,
+          )
+          .map(({ spec }) => `${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`),
         unchecked: unchecked.map(({ name }) => name),
       }),
   };

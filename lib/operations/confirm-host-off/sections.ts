@@ -1,5 +1,6 @@
 import type { V1Pod } from '@kubernetes/client-node';
 import { controllerKind, isDeletedByOutOfServiceTaint } from '@/lib/kubernetes/out-of-service';
+import { isEvictable } from '@/lib/kubernetes/tolerations';
 import type { ReviewMessage, Section } from '../prepared';
 
 type Review = {
@@ -8,14 +9,16 @@ type Review = {
   pods: V1Pod[];
   /** `namespace/name` of claims whose volume only this node can use. */
   localClaims: string[];
+  /** `namespace/name` of claims whose pods Longhorn deletes after their eviction. */
+  freedClaims: string[];
   /** Other hosts that could not run the probe. */
   unchecked: string[];
 };
 
-const fates = ['stateful', 'other', 'local', 'alone', 'tolerating'] as const;
+const fates = ['stateful', 'freed', 'other', 'local', 'alone', 'tolerating'] as const;
 
 /** Returns the outcome for a pod, or null if it is finished or belongs to the node. */
-function fateOf(pod: V1Pod, localClaims: string[]): (typeof fates)[number] | null {
+function fateOf(pod: V1Pod, localClaims: string[], freedClaims: string[]): (typeof fates)[number] | null {
   const kind = controllerKind(pod);
   if (['DaemonSet', 'Node'].includes(kind) || ['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')) return null;
   if (!isDeletedByOutOfServiceTaint(pod)) return 'tolerating';
@@ -23,16 +26,18 @@ function fateOf(pod: V1Pod, localClaims: string[]): (typeof fates)[number] | nul
   const claims = (pod.spec?.volumes ?? []).flatMap(
     ({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [],
   );
-  if (claims.some((claim) => localClaims.includes(`${pod.metadata?.namespace}/${claim}`))) return 'local';
-  return kind === 'StatefulSet' ? 'stateful' : 'other';
+  const usesAny = (among: string[]) => claims.some((claim) => among.includes(`${pod.metadata?.namespace}/${claim}`));
+  if (usesAny(localClaims)) return 'local';
+  if (kind !== 'StatefulSet') return 'other';
+  return usesAny(freedClaims) && isEvictable(pod) ? 'freed' : 'stateful';
 }
 
 /** The risk, what happens to each pod, and the steps. */
-export function hostOffSections({ host, pods, localClaims, unchecked }: Review): Section[] {
+export function hostOffSections({ host, pods, localClaims, freedClaims, unchecked }: Review): Section[] {
   const line = (text: string): ReviewMessage => ({ text, values: { host } });
   const listing = (text: string, names: string[]): ReviewMessage[] =>
     names.length > 0 ? [{ text, values: { host, names } }] : [];
-  const byFate = Map.groupBy(pods, (pod) => fateOf(pod, localClaims));
+  const byFate = Map.groupBy(pods, (pod) => fateOf(pod, localClaims, freedClaims));
   const listed = fates.flatMap((fate) =>
     listing(
       `pods.${fate}`,
