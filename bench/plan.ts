@@ -14,7 +14,7 @@ import { median } from './parts/statistics';
 /**
  * `./slipway bench plan`: editor latency. In Node.js: fault tolerance analysis for 10, 100 and 500 hosts, minimal
  * failure sets of up to three hosts for 100, runbook compilation for 100 and 1,000, and the Applications tab's data
- * for 200 and 2,000 workloads. In Chromium against a real
+ * for 200 and 2,000 workloads in a chain of dependencies. In Chromium against a real
  * server: edit-to-paint time with 50 and 200 hosts, and the size of the editor's JavaScript.
  */
 const edits = 20;

@@ -1,7 +1,7 @@
 import { listPage } from '@/components/applications/list-page';
 import { componentsOf } from '@/lib/cluster/applications/components-of';
 import { summaryOf } from '@/lib/cluster/applications/summary';
-import { manySamples, readingsOf } from '@/lib/cluster/applications/testing';
+import { chainedSamples, readingsOf } from '@/lib/cluster/applications/testing';
 import { largePlan } from './large-plan';
 import { median } from './statistics';
 
@@ -9,7 +9,7 @@ const plan = largePlan(30);
 
 /** Median CPU milliseconds from Kubernetes objects to the first page of the Applications tab, on 30 hosts. */
 export function applicationsTime(workloads: number): number {
-  const samples = manySamples(
+  const samples = chainedSamples(
     workloads,
     plan.hosts.map(({ name }) => name),
   );

@@ -1,10 +1,9 @@
 import type { ComponentProps } from 'react';
 import { expect, test, vi } from 'vitest';
 import { htmlOf } from '@/components/ui/testing';
-import { reasons } from '@/lib/cluster/applications/component';
+import { reasons, warnings } from '@/lib/cluster/applications/component';
 import { componentsOf } from '@/lib/cluster/applications/components-of';
-import { summaryOf } from '@/lib/cluster/applications/summary';
-import { manySamples, readingsOf } from '@/lib/cluster/applications/testing';
+import { inRainbond, manySamples, readingsOf, type Sample } from '@/lib/cluster/applications/testing';
 import { samplePlan } from '@/lib/plan/samples';
 import { ApplicationsTab } from './applications-tab';
 import { listPage } from './list-page';
@@ -29,7 +28,6 @@ const render = (props: Partial<ComponentProps<typeof ApplicationsTab>>, language
       mayRestore
       hosts={hosts}
       total={120}
-      counts={summaryOf(components).outcomes}
       {...page}
       {...props}
     />,
@@ -63,7 +61,40 @@ test('does not show an unreachable cluster’s application list as current or em
 
 test.each(['en', 'zh'] as const)('every downtime reason has a message and a remedy in %s', async (language) => {
   const losses = [{ outcome: 'returns' as const, seconds: 59, reasons: [...reasons], hosts }];
-  const html = await render({ rows: page.rows.map((row) => ({ ...row, losses })) }, language);
+  const rows = page.rows.flatMap((row) =>
+    [true, false].map((on) => ({
+      ...row,
+      id: `${on}`,
+      losses,
+      warnings: [...warnings],
+      storesData: on,
+      fromRainbond: on,
+    })),
+  );
+  const html = await render({ rows }, language);
   expect(html).toContain('tolerationSeconds');
   expect(html).not.toMatch(/(applications|runs)\.[a-z]/);
+});
+
+const renderSamples = (samples: Sample[], query = {}) =>
+  render(
+    listPage(
+      componentsOf(plan, readingsOf(plan, samples)).map((each) => ({ ...each, backups: [] })),
+      query,
+    ),
+  );
+
+test('shows an application’s verdict above its components, even if the search hides the cause', async () => {
+  const html = await renderSamples([inRainbond('web', ['db'], { on: hosts }), inRainbond('db')], { search: 'web' });
+  expect(html).toMatch(/<b>mall<.*Back within.*<b>web<.*Back within.*It depends on db/s);
+  expect(html).not.toContain('<b>db<');
+});
+
+test.each<[Sample, boolean]>([
+  [{}, true],
+  [{ volume: { storageClassName: 'nfs-client' } }, false],
+  [{ container: { image: 'pgvector/pgvector' } }, false],
+])('suggests more replicas for %j: %s', async (sample, suggested) => {
+  const html = await renderSamples([sample]);
+  expect([html.includes('It has one replica'), html.includes('Run two or more')]).toEqual([true, suggested]);
 });

@@ -14,10 +14,11 @@ import Link from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { State } from '@/components/ui/state';
 import { useRefresh } from '@/components/ui/use-refresh';
-import { type ApplicationSummary, componentStates, outcomes } from '@/lib/cluster/applications/component';
+import { componentStates, outcomes } from '@/lib/cluster/applications/component';
 import type { Applications } from '@/lib/operations/volumes/application-backups';
-import { ComponentRow, outcomeGlyphs } from './component-row';
+import { ApplicationRows } from './application-rows';
 import { type ListPage, pageSize } from './list-page';
+import { outcomeGlyphs } from './verdict';
 
 const Fields = styled(Form)({
   display: 'grid',
@@ -32,13 +33,12 @@ type Props = Omit<Applications, 'components'> &
   ListPage & {
     planId: string;
     total: number;
-    counts: ApplicationSummary['outcomes'];
     hosts: string[];
     mayRestore: boolean;
   };
 
 export function ApplicationsTab(props: Props) {
-  const { planId, live, at, namesMissing, backupsDamaged, total, counts, rows, mayRestore } = props;
+  const { planId, live, at, namesMissing, backupsDamaged, total, counts, applications, rows, mayRestore } = props;
   const t = useTranslations('applications');
   useRefresh(5_000);
   if (at === null)
@@ -61,14 +61,14 @@ export function ApplicationsTab(props: Props) {
       <section className={live ? 'card' : 'card old'} aria-label={t('title')}>
         <CardHead style={{ columnGap: 16, flexWrap: 'wrap' }}>
           <h2>{t('title')}</h2>
-          <span className="fact grow">{t('total', { total })}</span>
-          {outcomes
-            .filter((outcome) => counts[outcome] > 0)
-            .map((outcome) => (
+          <span className="fact grow">{t('total', { total: props.applicationCount })}</span>
+          {counts
+            .filter(({ count }) => count > 0)
+            .map(({ outcome, count }) => (
               <State
                 key={outcome}
                 of={outcomeGlyphs[outcome]}
-                label={t('count', { outcome: t(`outcomes.${outcome}`), count: counts[outcome] })}
+                label={t('count', { outcome: t(`outcomes.${outcome}`), count })}
               />
             ))}
         </CardHead>
@@ -85,11 +85,13 @@ export function ApplicationsTab(props: Props) {
                 ))}
               </tr>
             </thead>
-            <tbody>
-              {rows.map((row) => (
-                <ComponentRow key={row.id} {...{ planId, row, mayRestore }} />
-              ))}
-            </tbody>
+            {applications.map((application) => (
+              <ApplicationRows
+                key={application.id}
+                {...{ planId, application, mayRestore }}
+                rows={rows.filter(({ applicationId }) => applicationId === application.id)}
+              />
+            ))}
           </PlainTable>
         )}
       </section>

@@ -1,67 +1,52 @@
 'use client';
-import { styled } from '@mui/material/styles';
 import { useTranslations } from 'next-intl';
 import { ClockTime } from '@/components/ui/clock-time';
-import type { StateName } from '@/components/ui/glyph';
 import Link from '@/components/ui/link';
 import { Mono } from '@/components/ui/mono';
 import { State } from '@/components/ui/state';
-import type { Component, ComponentState, Outcome } from '@/lib/cluster/applications/component';
+import { type Loss, serviceState } from '@/lib/cluster/applications/component';
 import { worstOutcome } from '@/lib/cluster/applications/summary';
 import { addressOf } from '@/lib/operations/operation';
 import { restoreVolume } from '@/lib/operations/restore-volume/operation';
 import type { ClaimBackup, ComponentWithBackups } from '@/lib/operations/volumes/application-backups';
-
-const stateGlyphs: Record<ComponentState, StateName> = {
-  down: 'failed',
-  degraded: 'degraded',
-  running: 'passed',
-  off: 'not-run',
-};
-export const outcomeGlyphs: Record<Outcome, StateName> = {
-  'loses-data': 'lost',
-  'needs-person': 'warning',
-  returns: 'degraded',
-  'keeps-running': 'passed',
-};
-
-const Row = styled('tr')({
-  '&&& > *': { verticalAlign: 'top', whiteSpace: 'normal', overflowWrap: 'anywhere' },
-  '& b': { fontWeight: 600, color: 'var(--ink)' },
-  '& .minor': { color: 'var(--ink3)' },
-  '& .line': { display: 'flex', flexWrap: 'wrap', alignItems: 'center', columnGap: 8 },
-  '& .entry + .entry': { marginTop: 8 },
-  '& a': { textDecoration: 'underline' },
-});
-
-const mostHosts = 4;
-const hostList = (hosts: string[]) =>
-  hosts.slice(0, mostHosts).join(', ') + (hosts.length > mostHosts ? ` +${hosts.length - mostHosts}` : '');
+import { shortList, stateGlyphs, Verdict } from './verdict';
 
 type Props = { planId: string; row: ComponentWithBackups; mayRestore: boolean };
 
 export function ComponentRow(props: Props) {
   const t = useTranslations('applications');
-  const { team, application, component, state, found, ready, replicas, hosts, urls, losses, backups } = props.row;
-  const outcome = worstOutcome(props.row);
-  const shown = losses.filter((loss, index) => index === 0 || loss.outcome !== 'keeps-running');
+  const { row } = props;
+  const { team, application, component, blockedBy, found, ready, replicas, hosts, urls, losses, backups } = row;
+  const state = serviceState(row);
+  // The application's row already lists the short pauses.
+  const shown = losses.filter((loss, index) => index === 0 || !application || loss.outcome !== 'keeps-running');
   return (
-    <Row>
+    <tr>
       <th scope="row">
         <b>{component}</b>
-        <div>{[team, application].filter(Boolean).join(' / ')}</div>
+        {!application && <div>{team}</div>}
         {urls[0] && <div className="minor">{urls[0]}</div>}
       </th>
       <td>
         <State of={stateGlyphs[state]} label={t(`states.${state}`)} />
+        {blockedBy && <div>{t('blocked', { name: blockedBy.name })}</div>}
         {state !== 'off' && <div>{t('ready', { ready, replicas })}</div>}
         {found && <div>{found === 'NodeLost' ? t('hostLost') : <Mono>{found}</Mono>}</div>}
-        <div className="minor">{hostList(hosts)}</div>
+        <div className="minor">{shortList(hosts)}</div>
       </td>
       <td>
-        {!outcome && <span className="minor">{t('notRunning')}</span>}
-        {outcome && shown.length === 0 && <State of={outcomeGlyphs[outcome]} label={t(`outcomes.${outcome}`)} />}
-        {outcome && shown.map((loss) => <HostLoss key={loss.hosts[0]} {...loss} />)}
+        <Verdict outcome={worstOutcome(row)} losses={shown}>
+          {(loss) => <Reasons {...loss} storesData={row.storesData} />}
+        </Verdict>
+        {row.warnings.map((warning) => (
+          <div key={warning} className="entry">
+            <State of="warning" label={t(`warnings.${warning}.title`)} />
+            <div>
+              {t(`warnings.${warning}.text`)}{' '}
+              <span className="minor">{t(`warnings.${warning}.${row.fromRainbond ? 'rainbond' : 'manifest'}`)}</span>
+            </div>
+          </div>
+        ))}
       </td>
       <td>
         {backups.length === 0 && <span className="minor">{t('backup.noVolumes')}</span>}
@@ -69,32 +54,25 @@ export function ComponentRow(props: Props) {
           <Backup key={backup.claim} {...props} {...backup} />
         ))}
       </td>
-    </Row>
+    </tr>
   );
 }
 
-function HostLoss({ outcome, seconds, reasons, hosts }: Component['losses'][number]) {
-  const t = useTranslations('applications');
-  const label = outcome === 'returns' && seconds ? t('backIn', { seconds }) : t(`outcomes.${outcome}`);
-  const harmless = outcome === 'keeps-running';
+function Reasons({ outcome, reasons, dependency, storesData }: Loss & { storesData: boolean }) {
+  const t = useTranslations('applications.reasons');
   // Don't suggest more replicas if another problem prevents recovery.
   const shown = reasons.filter(
     (reason) => outcome === 'returns' || (reason !== 'one-replica' && reason !== 'one-host'),
   );
-  return (
-    <div className="entry">
-      <div className="line">
-        <State of={outcomeGlyphs[outcome]} label={label} />
-        <span className="minor">{t('ifLost', { count: hosts.length, hosts: hostList(hosts) })}</span>
+  return shown.map((reason) => {
+    const remedy = storesData && (reason === 'one-replica' || reason === 'one-host') ? 'withData' : 'remedy';
+    return (
+      <div key={reason}>
+        {t(`${reason}.text`, { name: dependency?.name ?? '' })}{' '}
+        <span className="minor">{t(`${reason}.${remedy}`)}</span>
       </div>
-      {harmless && seconds && <div>{t('pause', { seconds })}</div>}
-      {shown.map((reason) => (
-        <div key={reason}>
-          {t(`reasons.${reason}.text`)} <span className="minor">{t(`reasons.${reason}.remedy`)}</span>
-        </div>
-      ))}
-    </div>
-  );
+    );
+  });
 }
 
 function Backup({ planId, row, mayRestore, claim, last }: Props & ClaimBackup) {

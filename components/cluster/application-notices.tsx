@@ -37,8 +37,13 @@ export function AffectedApplications({ planId, health }: { planId: string; healt
             state: each.state,
             lost: lost.length,
             hosts: lost.join(t('ui.separator')),
+            cause: each.blockedBy?.name ?? '',
           };
-          return <li key={each.id}>{t('cluster.overview.affectedLine', values)}</li>;
+          return (
+            <li key={each.id}>
+              {t(each.blockedBy ? 'cluster.overview.blockedLine' : 'cluster.overview.affectedLine', values)}
+            </li>
+          );
         })}
         {others > 0 && <li>{t('cluster.overview.others', { count: others })}</li>}
       </ul>

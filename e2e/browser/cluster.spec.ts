@@ -488,16 +488,17 @@ test('sorts, filters and paginates 2,000 applications', async () => {
   const rows = page.locator('tbody tr');
   await expect(rows).toHaveText(
     [
+      /mall.*Down.*Loses data.*node-3/,
       /reports.*Down.*CrashLoopBackOff/,
       /files.*Loses data.*node-3.*No backup/,
       /orders.*Needs manual action/,
-      /cart.*Back in about \d+ s/,
+      /cart.*Back within \d+ s/,
       /web.*Keeps running/,
     ],
     { timeout: 40_000 },
   );
   await axe();
-  await screenshotVariants(page, 'cluster-applications', () => expect(rows).toHaveCount(5));
+  await screenshotVariants(page, 'cluster-applications', () => expect(rows).toHaveCount(6));
 
   deploy(fake.api, manySamples(2000, ['node-1', 'node-2', 'node-3']));
   await search.fill('service-');

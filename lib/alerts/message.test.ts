@@ -90,6 +90,17 @@ it('an alert lists stopped applications instead of working services', () => {
   expect(text).not.toContain('services available');
 });
 
+it('an alert lists an application once, with the components that wait for a dependency', () => {
+  const affected = stopped('db', 'web', 'jobs').applications.affected.map((each) => ({
+    ...each,
+    application: 'orders',
+    ...(each.id === 'web' && { blockedBy: { id: 'db', name: 'db' } }),
+    ...(each.id === 'jobs' && { state: 'degraded' as const }),
+  }));
+  const text = textIn(off, 'en', 'opened', { applications: { affected, others: 0 } });
+  expect(text).toContain('Applications down:\n- sales / orders / db, web (depends on db)\n\n');
+});
+
 it('escapes application names in every chat format without exceeding the size limit', () => {
   const piece = fc.constantFrom(
     '<at user_id="all">',

@@ -95,14 +95,35 @@ function detailsOf(t: Translator, { event, problems, ended = [], unconfirmed = [
   ];
 }
 
-const nameOf = ({ team, application, component }: AffectedComponent) =>
-  fullName({ team: plainName(team), application: plainName(application), component: plainName(component) });
+const namedPerApplication = 5;
+
+/** One line for each application whose worst component is in this state. The causes come before their dependents. */
+function applicationLines(t: Translator, alert: IncidentAlert, state: AffectedComponent['state']): string[] {
+  const groups = Map.groupBy(
+    [...componentsIn(alert, 'down'), ...componentsIn(alert, 'degraded')],
+    ({ id, team, application }) => (application ? `${team}\n${application}` : id),
+  );
+  return [...groups.values()].flatMap((members) => {
+    const [worst] = members;
+    if (worst?.state !== state) return [];
+    const names = members
+      .filter((each) => each.state === state)
+      .map(({ component, blockedBy }) =>
+        blockedBy
+          ? line(t, 'applications.blocked', { name: plainName(component), cause: plainName(blockedBy.name) })
+          : plainName(component),
+      );
+    const more = names.length > namedPerApplication ? ` +${names.length - namedPerApplication}` : '';
+    const component = names.slice(0, namedPerApplication).join(', ') + more;
+    return [`- ${fullName({ team: plainName(worst.team), application: plainName(worst.application), component })}`];
+  });
+}
 
 function applicationsOf(t: Translator, alert: IncidentAlert, most: number): string[] {
   const { applications, event } = alert;
   if (!applications) return applications === null && event !== 'resolved' ? [line(t, 'applications.unknown')] : [];
   const group = (state: 'down' | 'degraded', shown: number) => {
-    const names = componentsIn(alert, state).map((each) => `- ${nameOf(each)}`);
+    const names = applicationLines(t, alert, state);
     return names.length > 0 ? [line(t, `applications.${state}`), ...firstOf(t, names, shown)] : [];
   };
   const { affected, others: count } = applications;

@@ -44,6 +44,7 @@ export async function openReader(
     databaseLogin: () => databaseLogin(plan),
     redact: (text) => redactor.line(text),
     hasCheckRoute: hasFix(installed, 'gateway-failover'),
+    hasVolumeFailover: hasFix(installed, 'volume-failover'),
     hasProtectionWatch: hasFix(installed, 'protection-watch'),
     maintenance: installed.maintenance,
     background,

@@ -6,7 +6,7 @@ import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import { watchCluster } from '@/lib/kubernetes/watch-cluster';
 import { watchObjects } from '@/lib/kubernetes/watch-objects';
 import { vipsOf } from '@/lib/modules/entry/of-plan';
-import { rainbondOf } from '@/lib/modules/of-plan';
+import { rainbondOf, traitsOf } from '@/lib/modules/of-plan';
 import { nfsVolumesOf } from '@/lib/modules/storage/nfs-volumes';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import { hostsBySsh } from '@/lib/plan/hosts/ssh-hosts';
@@ -82,6 +82,8 @@ export type ReaderOptions = {
   redact: (text: string) => string;
   /** Whether an install has created the gateways' health check route. */
   hasCheckRoute?: boolean;
+  /** Whether an install has set up the service that releases Longhorn volumes from a failed node. */
+  hasVolumeFailover?: boolean;
   /** Whether an install has set up the service that restores flushed firewall rules. */
   hasProtectionWatch?: boolean;
   maintenance?: ClusterView['maintenance'];
@@ -122,6 +124,7 @@ export class ClusterReader {
       signal,
       // Gateway retries and the health check route are always installed together.
       gatewayRetries: Boolean(options.hasCheckRoute),
+      releasesVolumes: Boolean(options.hasVolumeFailover),
       fetchDisplayNames: plan.rainbond.kind === 'none' ? null : () => fetchDisplayNames(this.#route, options, signal),
       unanswering: () => unresponsiveHosts({ plan, readings: this.#readings }),
     });
@@ -184,6 +187,7 @@ export class ClusterReader {
 
   #watchObjects(api: ApiClient): Promise<void> {
     return watchObjects({
+      freesPods: traitsOf('storage', this.#plan.storage.kind).freesPods === true,
       api,
       workloads: (reading) => this.applications.update(reading),
       signal: this.#stop.signal,

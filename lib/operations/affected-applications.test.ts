@@ -1,11 +1,12 @@
 import { createTranslator } from 'next-intl';
 import { expect, test } from 'vitest';
 import { componentsOf } from '@/lib/cluster/applications/components-of';
-import { localVolume, readingsOf, type Sample } from '@/lib/cluster/applications/testing';
+import { inRainbond, localVolume, readingsOf, type Sample } from '@/lib/cluster/applications/testing';
 import { languages } from '@/lib/i18n/languages';
 import { readMessages } from '@/lib/i18n/messages';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { type Disruption, withAffectedApplications } from './affected-applications';
+import { predictUrl } from './drill/urls';
 import type { ReviewMessage } from './prepared';
 
 const usual = samplePlan(withRainbond);
@@ -64,6 +65,31 @@ test('the review of a lost host’s removal lists the data on that host', () => 
   );
 });
 
+const linked = [
+  inRainbond('db', [], local),
+  inRainbond('api', ['db'], { on: ['node-2'] }),
+  inRainbond('web', ['api'], { on: ['node-3'] }, 'portal'),
+];
+
+test.each(['cut-off', 'drain', 'reboot'] as const)('a %s lists each dependent application once', (disruption) => {
+  const named = (name: string) => ({ values: { name } });
+  expect(linesOf(linked, disruption)).toMatchObject([
+    {
+      text: 'review.applications.effects.waits',
+      below: [
+        { ...named('shop / mall'), below: [named('db'), { ...named('api'), below: [named('db')] }] },
+        { ...named('shop / portal / web'), below: [named('mall / db')] },
+      ],
+    },
+  ]);
+});
+
+test('a dependent application stays down without losing data, in a removal and in a drill', () => {
+  expect(effectsOf(linked, 'removal')).toBe('loses-data,stays-down');
+  const components = componentsOf(usual, { ...readingsOf(usual, linked), routes });
+  expect(predictUrl(components, 'http://shop.example/', ['node-1']).predicted).toBe('stays-down');
+});
+
 const many = Array.from({ length: 35 }, (_, index) => ({ name: `web${index}` }));
 
 test('a long list of affected applications ends with the number of omitted components', () => {
@@ -84,7 +110,7 @@ test.each(languages)('every line about affected applications is translated (%s)'
   const t = createTranslator({ locale, messages: await readMessages(locale), onError: (error) => errors.push(error) });
   const render = ({ text, values, below = [] }: ReviewMessage): string =>
     t.markup(text, { ...values, hosts: String(values?.hosts), strong: String }) + below.map(render);
-  const lists = [...cases.map(([, , sample]) => [sample]), many, [{ crashing: true }]];
+  const lists = [...cases.map(([, , sample]) => [sample]), many, linked, [{ crashing: true }]];
   const lines = lists.flatMap((samples) => disruptions.flatMap((each) => linesOf(samples, each)));
   expect(lines.map(render).join()).toContain('shop / web');
   expect(errors).toEqual([]);

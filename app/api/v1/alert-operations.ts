@@ -4,6 +4,7 @@ import { listChannels } from '@/lib/alerts/channels';
 import { readHeartbeat } from '@/lib/alerts/heartbeat';
 import { mutedUntil, readMutes } from '@/lib/alerts/mutes';
 import { ActionFailure } from '@/lib/auth/action-failure';
+import { applicationsOf } from '@/lib/cluster/applications/applications-of';
 import { applicationsWithBackups } from '@/lib/operations/volumes/application-backups';
 import { readReports } from '@/lib/watch/reports';
 import { timelineOf } from '@/lib/watch/timeline';
@@ -25,9 +26,9 @@ const readHealth = readOnlyAction('run:read', ofPlan, async ({ planId }) => {
 });
 
 const readApplications = readOnlyAction('run:read', ofPlan, async ({ planId }) => {
-  const applications = await applicationsWithBackups(planId);
-  if (!applications) throw new ActionFailure('no-cluster');
-  return applications;
+  const list = await applicationsWithBackups(planId);
+  if (!list) throw new ActionFailure('no-cluster');
+  return { ...list, applications: applicationsOf(list.components) };
 });
 
 const readTimeline = readOnlyAction(
@@ -52,10 +53,10 @@ export const alertOperations: Operation[] = [
   operation(
     'GET /plans/{planId}/applications',
     'listApplications',
-    'Lists application components, worst first, with the effect of each host’s loss and their last backups.',
+    'Lists applications and their components, worst first, with the effect of each host’s loss and their last backups.',
     readApplications,
     describedSchema(
-      '`components`, each with `team`, `application`, `component`, `state`, `hosts`, `urls`, `losses` and `backups`. If `live` is false, the cluster can’t be read and the list is as of `at`',
+      '`applications`, each with `id`, `team`, `name`, `state`, `outcome`, `losses` and its components’ IDs. `components`, each with `team`, `application`, `component`, `state`, `hosts`, `urls`, `dependsOn`, `blockedBy`, `warnings`, `losses` and `backups`. If `live` is false, the cluster can’t be read and the list is as of `at`',
     ),
   ),
   operation(

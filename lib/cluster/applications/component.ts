@@ -15,6 +15,7 @@ export const reasons = [
   'local-volume',
   'host-path',
   'one-volume-replica',
+  'dependency',
   'storage',
   'quorum',
   'entry',
@@ -28,11 +29,22 @@ export const reasons = [
   'one-host',
   'volume-attached',
   'slow-eviction',
+  'slow-release',
+  'image-pull',
   'storage-failover',
+  'remount',
+  'lost-replica',
   'stale-endpoint',
   'entry-failover',
 ] as const;
 export type Reason = (typeof reasons)[number];
+
+/** Unsafe settings, independent of host failures. Messages: `applications.warnings.<warning>`. */
+export const warnings = ['stateless-database', 'blocked-update'] as const;
+export type Warning = (typeof warnings)[number];
+
+/** The component at which an outage begins. `name` includes its application if that isn't the dependent's. */
+export type Cause = { id: string; name: string };
 
 export type Loss = {
   outcome: Outcome;
@@ -42,7 +54,12 @@ export type Loss = {
    */
   seconds: number | null;
   reasons: Reason[];
+  /** With the reason `dependency`: the direct or indirect dependency, and the outage that it passes on. */
+  dependency?: Cause & { outcome: Outcome; seconds: number | null };
 };
+
+/** The effect of losing any one of `hosts`. */
+export type HostLoss = Loss & { hosts: string[] };
 
 /** Rainbond display names, falling back to Kubernetes names. `application` may be ''. */
 export type ComponentName = { team: string; application: string; component: string };
@@ -51,10 +68,17 @@ export type ComponentName = { team: string; application: string; component: stri
 export type Component = ComponentName & {
   /** `namespace/kind/name`. */
   id: string;
+  /** `namespace/application`, or the component's own ID if it belongs to no application. */
+  applicationId: string;
   namespace: string;
   kind: string;
   name: string;
+  /** The state of the component's own pods. See `serviceState`. */
   state: ComponentState;
+  /** The IDs of its direct dependencies in Rainbond, without those that are missing or turned off. */
+  dependsOn: string[];
+  /** A direct or indirect dependency that is down now. */
+  blockedBy: Cause | null;
   /** Why a replica isn't ready, as Kubernetes reports it, such as `CrashLoopBackOff` or `NodeLost`; '' otherwise. */
   found: string;
   ready: number;
@@ -65,17 +89,23 @@ export type Component = ComponentName & {
   claims: string[];
   /** URLs from the component's gateway routes and Ingresses. */
   urls: string[];
-  /** The effect of losing any one of `hosts`, worst first. The loss of an unlisted host has no effect. */
-  losses: (Loss & { hosts: string[] })[];
+  /** Worst first, including the outages of dependencies. The loss of an unlisted host has no effect. */
+  losses: HostLoss[];
   /** The reasons why the component can't move to another host during a drain. */
   pinnedBy: Reason[];
+  /** Whether it is a database, is stateful or has a volume. More replicas could then split or corrupt its data. */
+  storesData: boolean;
+  /** Whether it is a Rainbond component, rather than a workload from Helm or YAML. */
+  fromRainbond: boolean;
+  warnings: Warning[];
 };
 
-export type AffectedComponent = Pick<Component, keyof ComponentName | 'id' | 'state' | 'hosts'>;
+/** `state` is the `serviceState`. `hosts` includes the failed hosts at which the outage began. */
+export type AffectedComponent = Pick<Component, keyof ComponentName | 'id' | 'state' | 'hosts'> & { blockedBy?: Cause };
 
 /** A summary of bounded size, for health, alerts and live updates. */
 export type ApplicationSummary = {
-  /** The number of components that are down or degraded. */
+  /** The number of components that are down or degraded, or whose dependency is down. */
   total: number;
   /** A truncated list of affected components. Those on a failed host come first, then down before degraded. */
   affected: AffectedComponent[];
@@ -88,3 +118,6 @@ export type ApplicationSummary = {
 
 export const fullName = ({ team, application, component }: ComponentName): string =>
   [team, application, component].filter(Boolean).join(' / ');
+
+/** The state that clients see: ready pods don't help while a dependency is down. */
+export const serviceState = ({ state, blockedBy }: Component): ComponentState => (blockedBy ? 'down' : state);

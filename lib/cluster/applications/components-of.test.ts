@@ -5,13 +5,16 @@ import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { type Plan, storageSchema } from '@/lib/plan/schema';
 import { installedModel } from '../installed-model';
 import { affectedByDrain, affectedByLoss, lossOf } from './affected';
+import { applicationsOf } from './applications-of';
 import { fullName } from './component';
 import { type ApplicationReadings, componentsOf } from './components-of';
 import { parseNames } from './names';
 import { summaryOf } from './summary';
 import {
   antiAffinityFor,
+  chainedSamples,
   hostname,
+  inRainbond,
   localVolume,
   manySamples,
   type NodeChanges,
@@ -41,6 +44,9 @@ const oneGateway = planWith(({ hosts }) => {
 const shared = { storageClassName: storageClassOf(usual)?.name ?? '' };
 const block = (driver: string, mode = 'ReadWriteOnce') => ({ csi: { driver, volumeHandle: 'v' }, accessModes: [mode] });
 const onLonghorn = block('driver.longhorn.io');
+const share = { csi: { ...onLonghorn.csi, volumeHandle: 'v-0' }, accessModes: ['ReadWriteMany'] };
+const shareServer = { name: 'share-manager-v', namespace: 'longhorn-system' };
+const template = newPlan('shop', 'rainbond-three-hosts', () => 0);
 const replicasOn = (...hosts: string[]) => ({ plan: longhorn, replicas: new Map([['v', hosts]]) });
 const hostPath = (path: string) => ({ volumes: [{ name: 'data', hostPath: { path } }] });
 const routes = [{ namespace: 'shop', selector: { name: 'web' }, urls: ['http://shop.example/'] }];
@@ -81,10 +87,17 @@ const cases: [string, string, Sample, Cluster?][] = [
   ['an agent with a host folder', 'keeps-running', { kind: 'DaemonSet', on: two, spec: hostPath('/data') }],
   ['a StatefulSet on NFS', 'needs-person stateful one-replica', { kind: 'StatefulSet', volume: shared }],
   ['a StatefulSet on Longhorn', 'returns 89 one-replica', { kind: 'StatefulSet', volume: onLonghorn }, replicasOn(...two)],
+  ['the same without the volume failover service', 'returns 209 one-replica slow-release', { kind: 'StatefulSet', volume: onLonghorn }, { plan: longhorn, releasesVolumes: false }],
+  ['a long grace period that the service skips', 'returns 89 one-replica', { volume: onLonghorn, spec: { terminationGracePeriodSeconds: 600 } }, { plan: longhorn }],
+  ['a StatefulSet on a Longhorn share', 'returns 119 one-replica', { kind: 'StatefulSet', volume: block('driver.longhorn.io', 'ReadWriteMany') }, { plan: longhorn }],
+  ['another host’s Longhorn replica', 'keeps-running 40 lost-replica', { on: ['node-2'], volume: onLonghorn }, replicasOn(...two)],
+  ['unread Longhorn replicas', 'keeps-running 40 lost-replica', { on: ['node-2'], volume: onLonghorn }, { plan: longhorn }],
+  ['Longhorn replicas elsewhere', 'keeps-running', { on: ['node-2'], volume: onLonghorn }, replicasOn('node-2', 'node-3')],
+  ['the registry’s NFS server', 'returns 165 one-replica image-pull', { container: { image: 'goodrain.me/web' } }, { plan: template, others: [shareServer, { name: 'rbd-hub', namespace: 'rbd-system', on: two, volume: share }] }],
   ['a StatefulSet without a Longhorn volume', 'needs-person stateful one-replica', { kind: 'StatefulSet' }, { plan: longhorn }],
   ['the only Longhorn replica', 'loses-data one-volume-replica', { on: ['node-2'], volume: onLonghorn }, replicasOn('node-1')],
   ['the last Longhorn replica', 'loses-data one-volume-replica', { on: ['node-2'], volume: onLonghorn }, { ...replicasOn('node-1', 'node-3'), lost: ['node-3'] }],
-  ['a Longhorn share', 'keeps-running 150 storage-failover', { on: two, volume: { ...onLonghorn, csi: { ...onLonghorn.csi, volumeHandle: 'v-0' } } }, { plan: longhorn, others: [{ name: 'share-manager-v', namespace: 'longhorn-system' }] }],
+  ['a Longhorn share', 'returns 150 storage-failover remount', { on: two, volume: share }, { plan: longhorn, others: [shareServer] }],
   ['a block volume', 'returns 419 one-replica volume-attached', { volume: block('rbd.csi.ceph.com') }],
   ['a local volume', 'loses-data local-volume one-replica', { volume: localVolume('node-1') }],
   ['a stopped StatefulSet’s local volume', 'loses-data local-volume', { kind: 'StatefulSet', on: [], volume: localVolume('node-1') }],
@@ -112,8 +125,8 @@ const cases: [string, string, Sample, Cluster?][] = [
   ['neighbours that take the room', 'needs-person no-room one-replica', { memory: '5Gi' }, { others: [filler, { name: 'b', on: ['node-1', 'node-1'], memory: '4Gi' }] }],
   ['a lost quorum', 'needs-person quorum one-replica', {}, { lost: ['node-3'] }],
   ['a lost quorum and a second replica', 'keeps-running quorum', { on: two }, { lost: ['node-3'] }],
-  ['Rainbond 5.17’s gateway', 'keeps-running 40 stale-endpoint', { on: two }, { plan: planWith((plan) => withRainbond(plan, '5.17')), routes }],
-  ['an earlier release’s gateway', `keeps-running ${installedModel(usual).times.notReadySeconds} stale-endpoint`, { on: two }, { gatewayRetries: false, routes }],
+  ['Rainbond 5.17’s gateway', 'keeps-running 62 stale-endpoint', { on: two }, { plan: planWith((plan) => withRainbond(plan, '5.17')), routes }],
+  ['an earlier release’s gateway', 'keeps-running 39 stale-endpoint', { on: two }, { gatewayRetries: false, routes }],
   ['the only gateway', 'needs-person entry', { on: two }, { plan: oneGateway, routes }],
   ['the only gateway and no route', 'keeps-running', { on: two }, { plan: oneGateway }],
 ];
@@ -195,6 +208,99 @@ test('the truncated summary prioritizes components on a failed host over crashin
   expect([total, affected.length, affected[0]?.component]).toEqual([81, 50, 'web']);
 });
 
+test('draining the host of a shared volume’s server restarts its users', () => {
+  const components = list([{ on: ['node-2', 'node-3'], volume: share }, shareServer], { plan: longhorn });
+  expect(two.map((host) => affectedByDrain(components, [host]).length)).toEqual([1, 0]);
+});
+
+describe('dependencies', () => {
+  const away = { on: ['node-2', 'node-3'] };
+  const front = inRainbond('web', ['db'], away);
+  const database = { kind: 'StatefulSet', volume: onLonghorn };
+  const db = inRainbond('db', [], database);
+  const variable = (name: string) => ({ ...front, container: { env: [{ name, value: ',x,mall-db:db' }] } });
+
+  // biome-ignore format: one case per line
+  const links: [string, string, Sample, Sample[], Cluster?][] = [
+    ['a database that moves', 'returns 89 db', front, [db]],
+    ['a database that loses a replica', 'keeps-running 40 db', front, [{ ...db, on: ['node-2'] }]],
+    ['another application', 'returns 89 data / db', front, [inRainbond('db', [], database, 'data')]],
+    ['a cycle', 'returns 89 db', inRainbond('web', ['web', 'api'], away), [inRainbond('api', ['web', 'db']), inRainbond('db', ['web'], database)]],
+    ['a missing component', 'keeps-running', front, []],
+    ['a stopped component', 'keeps-running', front, [{ ...db, on: [] }], replicasOn('node-1')],
+    ['a database that loses its data', 'needs-person db', front, [{ ...db, volume: localVolume('node-1') }]],
+    ['a replicated database', 'keeps-running', front, [{ ...db, on: two, volume: localVolume('node-1') }]],
+    ['a Service with a lost endpoint', 'keeps-running 39 db', front, [inRainbond('db', [], { on: two })]],
+    ['a shorter outage than its own', 'returns 89', inRainbond('web', ['db'], database), [inRainbond('db')]],
+    ['a component behind a lost entry', 'keeps-running', front, [inRainbond('db', [], away)], { plan: oneGateway, routes: [{ namespace: 'shop', selector: { name: 'db' }, urls: [] }] }],
+    ['Rainbond 5’s variable', 'returns 89 db', variable('DEPEND_SERVICE'), [db]],
+    ['the reverse variable', 'keeps-running', variable('_REVERSE_DEPEND_SERVICE'), [db]],
+  ];
+  test.each(links)('predicts a node-1 failure with %s: %s', (...[, expected, sample, others, cluster]) => {
+    const { outcome, seconds, dependency } = lossOf(web(sample, { plan: longhorn, others, ...cluster }), ['node-1']);
+    expect([outcome, seconds, dependency?.name].filter(Boolean).join(' ')).toBe(expected);
+  });
+
+  test('an application has one verdict for each host', () => {
+    expect(applicationsOf(list([front, db, { name: 'blog', ...away }], { plan: longhorn }))).toMatchObject([
+      {
+        id: 'shop/mall',
+        outcome: 'returns',
+        components: ['shop/StatefulSet/db', 'shop/Deployment/web'],
+        losses: [
+          { hosts: ['node-1'], outcome: 'returns', seconds: 89, causes: ['db'] },
+          { hosts: away.on, outcome: 'keeps-running', seconds: 40 },
+        ],
+      },
+      { name: 'blog', outcome: 'keeps-running', losses: [] },
+    ]);
+  });
+
+  test('an outage is attributed to the lost host until the database is ready elsewhere', () => {
+    const lost = ['node-1'];
+    const { affected } = summaryOf(list([front, db], { lost }), lost);
+    const moved = (crashing: boolean) =>
+      summaryOf(list([front, { ...db, on: ['node-2'], crashing }], { lost }), lost, affected).affected;
+    const down = { state: 'down', hosts: expect.arrayContaining(lost) };
+    for (const found of [affected, moved(true)])
+      expect(found).toMatchObject([
+        { ...down, component: 'db' },
+        { ...down, blockedBy: { name: 'db' } },
+      ]);
+    expect(moved(false)).toEqual([]);
+  });
+
+  test('an outage passes along a cycle of 2,000 components', () => {
+    const samples = chainedSamples(2000, two).map((sample, index) => ({ ...sample, crashing: index === 0 }));
+    expect(list(samples).filter(({ blockedBy }) => blockedBy?.id === 'shop/Deployment/service-0')).toHaveLength(1999);
+  });
+});
+
+const renamed = (container: Sample['container']) => ({
+  volume: share,
+  container: { image: 'goodrain.me/a-b-c:1', ...container },
+});
+// biome-ignore format: one case per line
+const settings: [string, string, Sample][] = [
+  ['PostGIS', 'stateless-database', renamed({ image: 'hub:5000/postgis/postgis:16@sha256:ab' })],
+  ['a database port', 'stateless-database', renamed({ ports: [{ containerPort: 5432 }] })],
+  ['a database folder', 'stateless-database', renamed({ volumeMounts: [{ name: 'data', mountPath: '/var/lib/mysql' }] })],
+  ['SQLite', 'stateless-database', renamed({ env: [{ name: 'DB', value: '/data/app.db' }] })],
+  ['MySQL without a volume', 'stateless-database', { container: { image: 'mysql:8' } }],
+  ['a database’s client', '', renamed({ env: [{ name: 'MYSQL_HOST', value: 'mysql.db' }] })],
+  ['an exporter', '', renamed({ image: 'postgres-exporter' })],
+  ['a cache', '', { container: { image: 'redis', ports: [{ containerPort: 6379 }] } }],
+  ['a stateful database', '', { kind: 'StatefulSet', volume: onLonghorn, container: { image: 'postgres' } }],
+  ['Recreate on a block volume', '', { volume: onLonghorn, strategy: { type: 'Recreate' }, container: { image: 'postgres' } }],
+  ['a rolling update on a block volume', 'blocked-update', { volume: onLonghorn }],
+  ['an update that stops the old pod', '', { volume: onLonghorn, strategy: { rollingUpdate: { maxUnavailable: '100%' } } }],
+  ['an update without a surge', '', { volume: onLonghorn, strategy: { rollingUpdate: { maxSurge: 0 } } }],
+  ['an update on one node', '', { volume: onLonghorn, spec: { nodeSelector: { rank: '1' } } }],
+];
+test.each(settings)('the warnings for %s are “%s”', (_name, expected, sample) => {
+  expect(web(sample, { plan: longhorn }).warnings.join()).toBe(expected);
+});
+
 describe('component display names', () => {
   const row = (id: string, name: string, region = 'here', workload = '1') =>
     ['shop', '电商团队', id, '商城', name, `mall-${id}`, region, workload]
@@ -227,6 +333,13 @@ describe('component display names', () => {
       '电商团队 / 商城 / 数据库 off',
       '电商团队 / 商城 / 报表 off',
     ]);
+  });
+
+  test('groups by Rainbond’s unique application name, including stopped components without labels', () => {
+    const names = parseNames([row('a', '前端'), row('c', '报表')].join('\n'));
+    expect(applicationsOf(list(samples.slice(0, 1), { names }))).toMatchObject([{ name: '商城', state: 'running' }]);
+    const namesakes = [inRainbond('a'), inRainbond('c', [], {}, 'outlet')];
+    expect(applicationsOf(list(namesakes, { names })).map(({ id }) => id)).toEqual(['shop/mall', 'shop/outlet']);
   });
 
   test('falls back to labels for names when the Rainbond console is unavailable', () => {

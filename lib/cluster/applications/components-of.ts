@@ -4,11 +4,13 @@ import type { VolumeReplicas } from '@/lib/kubernetes/workloads/volume-replicas'
 import { podReadySeconds } from '@/lib/plan/availability/times';
 import type { Plan } from '@/lib/plan/schema';
 import { installedModel } from '../installed-model';
-import { lossOf, worstFirst } from './affected';
-import { type Component, componentStates } from './component';
+import { adviceFor } from './advice';
+import { lossOf, mergeLosses, worstFirst } from './affected';
+import { type Component, componentStates, serviceState } from './component';
+import { withDependencies } from './dependencies';
 import { labelIndex } from './label-index';
-import { type ConsoleNames, nameOf } from './names';
-import { type PlatformEffect, platformEffects } from './platform-effects';
+import { applicationIds, type ConsoleNames, nameOf } from './names';
+import { internalEffects, type PlatformEffect, platformEffects } from './platform-effects';
 import { type PredictionInput, pinningReasons, predict } from './predict';
 import { unplaceablePods } from './rescheduling';
 import { placeVolumes } from './volumes';
@@ -21,6 +23,8 @@ export type ApplicationReadings = {
   unanswering: string[];
   /** Whether the gateway retries requests. False for clusters from earlier releases until the install is rerun. */
   gatewayRetries: boolean;
+  /** Whether the cluster has the install fix `volume-failover`. */
+  releasesVolumes: boolean;
   names: ConsoleNames | null;
   routes: ExposedService[] | null;
   replicas: VolumeReplicas | null;
@@ -30,18 +34,22 @@ const collator = new Intl.Collator('zh', { numeric: true });
 
 /** Users' components with their state and the effect of each host's loss, worst first. */
 export function componentsOf(plan: Plan, readings: ApplicationReadings): Component[] {
-  const { workloads: reading, names, routes } = readings;
+  const { workloads: reading, names, routes, releasesVolumes } = readings;
   const model = installedModel(plan);
   const workloads = workloadsOf(reading, names);
   const volumesOf = placeVolumes(plan, reading, readings.replicas);
   const unplaceable = unplaceablePods(reading, volumesOf);
-  const effects = platformEffects(model, reading, readings.unanswering, readings.gatewayRetries);
-  const lossesOf = lossPredictor(effects, podReadySeconds(plan, model.times.notReadySeconds).to);
+  const effects = platformEffects(plan, reading, readings.unanswering, readings.gatewayRetries, volumesOf);
+  const replaceSeconds = podReadySeconds(plan, model.times.notReadySeconds).to;
+  const lossesOf = lossPredictor(effects, replaceSeconds);
+  const internalLossesOf = lossPredictor(internalEffects(model, effects), replaceSeconds);
+  const applicationIdOf = applicationIds(workloads, names);
+  const dependenciesOf = dependencyLookup(workloads);
   const urls = urlsOf(workloads, routes ?? []);
   const readyNodes = new Set(reading.nodes.filter(({ ready }) => ready).map(({ name }) => name));
   const registry = plan.registry.kind === 'external' ? plan.registry.address : 'goodrain.me';
 
-  const componentOf = (workload: Workload): Component => {
+  const componentOf = (workload: Workload): [Component, PredictionInput] => {
     const { namespace, kind, name, replicas, claims } = workload;
     const current = workload.pods.filter(({ terminating }) => !terminating);
     const placed = current.filter(({ node }) => readyNodes.has(node));
@@ -56,19 +64,24 @@ export function componentsOf(plan: Plan, readings: ApplicationReadings): Compone
       exposed: routes === null || urls.has(workload),
       unplaceable: obstacles.every(Boolean) ? obstacles[0] : undefined,
       usesRegistry: pods.some(({ registries }) => registries.includes(registry)),
+      releasesVolumes,
     };
     const hosts = [...workload.pods.map(({ node }) => node), ...volumes.map(({ localTo = '' }) => localTo)].filter(
       Boolean,
     );
     const own = current.find(({ node, found }) => found && (!node || readyNodes.has(node)))?.found;
     const found = own ?? (hosts.some((host) => !readyNodes.has(host)) ? 'NodeLost' : '');
-    return {
-      id: idOf(namespace, workload),
+    const id = idOf(namespace, workload);
+    const component: Component = {
+      id,
+      applicationId: applicationIdOf(workload) ?? id,
       ...nameOf(workload, names),
       namespace,
       kind,
       name,
       state: stateOf(ready.length, replicas),
+      dependsOn: dependenciesOf(workload),
+      blockedBy: null,
       found: ready.length < replicas ? found : '',
       ready: ready.length,
       replicas,
@@ -77,18 +90,39 @@ export function componentsOf(plan: Plan, readings: ApplicationReadings): Compone
       urls: urls.get(workload) ?? [],
       losses: lossesOf(subject),
       pinnedBy: pinningReasons(subject),
+      ...adviceFor(subject),
     };
+    return [component, subject];
   };
-  return workloads
-    .map(componentOf)
-    .sort(
-      (a, b) =>
-        componentStates.indexOf(a.state) - componentStates.indexOf(b.state) ||
-        worstFirst(lossOf(a), lossOf(b)) ||
-        collator.compare(a.team, b.team) ||
-        collator.compare(a.application, b.application) ||
-        collator.compare(a.id, b.id),
-    );
+  const subjects = new Map(workloads.map(componentOf));
+  const components = withDependencies([...subjects.keys()], (component) => {
+    const subject = subjects.get(component);
+    return subject ? internalLossesOf({ ...subject, exposed: true }) : [];
+  });
+  // The cause of an outage comes before the components that depend on it.
+  return components.sort(
+    (a, b) =>
+      componentStates.indexOf(serviceState(a)) - componentStates.indexOf(serviceState(b)) ||
+      Number(!b.blockedBy) - Number(!a.blockedBy) ||
+      worstFirst(lossOf(a), lossOf(b)) ||
+      Number(!b.losses[0]?.dependency) - Number(!a.losses[0]?.dependency) ||
+      collator.compare(a.team, b.team) ||
+      collator.compare(a.application, b.application) ||
+      collator.compare(a.id, b.id),
+  );
+}
+
+/** Returns a lookup of a workload's direct dependencies. Workloads that are turned off take no part. */
+function dependencyLookup(workloads: Workload[]): (workload: Workload) => string[] {
+  const byService = Map.groupBy(
+    workloads.filter(({ replicas }) => replicas > 0),
+    ({ labels, podLabels }) => labels.service_id ?? podLabels.service_id,
+  );
+  return (workload) =>
+    [...new Set(workload.replicas > 0 ? workload.pods.flatMap(({ dependencies }) => dependencies) : [])]
+      .flatMap((service) => byService.get(service) ?? [])
+      .filter((other) => other !== workload)
+      .map((other) => idOf(other.namespace, other));
 }
 
 function stateOf(ready: number, replicas: number): Component['state'] {
@@ -109,17 +143,13 @@ function lossPredictor(effects: Map<string, PlatformEffect>, replaceSeconds: num
       ...subject.volumes.flatMap(({ localTo = '', server = '', replicas = [] }) => [localTo, server, ...replicas]),
     ]);
     const cases = [...[...own].map((host) => [host]), ...groups.map((hosts) => hosts.filter((host) => !own.has(host)))];
-    const losses = new Map<string, Component['losses'][number]>();
-    for (const hosts of cases) {
+    const losses = cases.flatMap((hosts) => {
       const [host = ''] = hosts;
       const effect = effects.get(host);
       const loss = effect && predict(subject, host, effect, replaceSeconds);
-      if (!loss?.reasons.length) continue;
-      const key = `${loss.outcome} ${loss.seconds} ${loss.reasons}`;
-      const earlier = losses.get(key)?.hosts;
-      losses.set(key, { ...loss, hosts: earlier ? [...earlier, ...hosts].sort() : hosts });
-    }
-    return [...losses.values()].sort(worstFirst);
+      return loss?.reasons.length ? [{ ...loss, hosts }] : [];
+    });
+    return mergeLosses(losses);
   };
 }
 

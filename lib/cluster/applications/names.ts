@@ -50,19 +50,36 @@ export function parseNames(output: string): ConsoleNames {
   return names;
 }
 
+const applicationLabel = (labels: Named['labels']): string =>
+  labels.rainbond_app ||
+  labels['app.kubernetes.io/instance'] ||
+  labels['app.kubernetes.io/part-of'] ||
+  labels.release ||
+  '';
+
+/**
+ * Returns a lookup of a workload's application ID, which is null outside any application. Display names can repeat, so
+ * they identify only stopped components that have no labels left.
+ */
+export function applicationIds(workloads: Named[], names: ConsoleNames | null): (workload: Named) => string | null {
+  const displayed = (workload: Named) => `${workload.namespace}/${nameOf(workload, names).application}`;
+  const labelled = workloads.filter(({ labels }) => labels.rainbond_app);
+  const known = new Map(labelled.map((workload) => [displayed(workload), workload.labels.rainbond_app]));
+  return (workload) => {
+    const name =
+      applicationLabel(workload.labels) || known.get(displayed(workload)) || nameOf(workload, names).application;
+    return name ? `${workload.namespace}/${name}` : null;
+  };
+}
+
 /** Falls back to the English names in Rainbond's labels, then to those of Helm and Kubernetes. */
 export function nameOf({ namespace, name, labels }: Named, names: ConsoleNames | null): ComponentName {
   const known = names?.components.get(labels.service_id ?? '');
-  const { rainbond_app: app, release = '' } = labels;
+  const app = labels.rainbond_app;
   return {
     // The label `tenant_name` is a random ID; the namespace is the team's English name.
     team: names?.teams.get(namespace) || namespace,
-    application:
-      known?.application ||
-      app ||
-      labels['app.kubernetes.io/instance'] ||
-      labels['app.kubernetes.io/part-of'] ||
-      release,
+    application: known?.application || applicationLabel(labels),
     component: known?.component || (app && name.startsWith(`${app}-`) ? name.slice(app.length + 1) : name),
   };
 }

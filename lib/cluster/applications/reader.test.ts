@@ -31,6 +31,7 @@ async function start({
     fetchDisplayNames,
     signal,
     gatewayRetries: true,
+    releasesVolumes: true,
     unanswering: () => [],
     changed: () => {},
   });

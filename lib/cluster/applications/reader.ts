@@ -22,7 +22,7 @@ export type ApplicationList = {
   components: Component[];
 };
 
-type Options = Pick<ApplicationReadings, 'gatewayRetries'> & {
+type Options = Pick<ApplicationReadings, 'gatewayRetries' | 'releasesVolumes'> & {
   planId: string;
   plan: Plan;
   /** Fetches Rainbond's display names; null if the plan has no Rainbond. */
@@ -61,6 +61,7 @@ export class ApplicationReader {
   #polled = { at: 0, after: '', failed: false };
   #polling: Promise<void> | null = null;
   #cache: { key: string; components: Component[]; summary: ApplicationSummary } | null = null;
+  #affected: ApplicationSummary['affected'] = [];
 
   constructor(options: Options) {
     this.#options = options;
@@ -121,14 +122,22 @@ export class ApplicationReader {
   #evaluate() {
     const workloads = this.#workloads.value;
     if (!workloads) return null;
-    const { plan, planId, fetchDisplayNames, gatewayRetries } = this.#options;
+    const { plan, planId, fetchDisplayNames, gatewayRetries, releasesVolumes } = this.#options;
     const unanswering = this.#options.unanswering();
     const key = unanswering.join();
     if (this.#cache?.key !== key) {
       const names = fetchDisplayNames && (shared.names.get(planId) ?? null);
-      const components = componentsOf(plan, { ...this.#details, workloads, names, unanswering, gatewayRetries });
+      const components = componentsOf(plan, {
+        ...this.#details,
+        workloads,
+        names,
+        unanswering,
+        gatewayRetries,
+        releasesVolumes,
+      });
       const lost = workloads.nodes.filter(({ ready }) => !ready).map(({ name }) => name);
-      this.#cache = { key, components, summary: summaryOf(components, lost) };
+      this.#cache = { key, components, summary: summaryOf(components, lost, this.#affected) };
+      this.#affected = this.#cache.summary.affected;
     }
     return this.#cache;
   }

@@ -1,20 +1,8 @@
-import type { V1NodeSelectorTerm, V1PodAffinityTerm, V1Taint, V1Toleration } from '@kubernetes/client-node';
+import type { V1NodeSelectorTerm, V1PodAffinityTerm } from '@kubernetes/client-node';
 import { matchesLabelExpression, matchesLabelSelector } from '@/lib/kubernetes/label-selector';
+import { tolerates } from '@/lib/kubernetes/tolerations';
 import type { WorkloadNode, WorkloadPod, WorkloadsSnapshot, WorkloadVolume } from '@/lib/kubernetes/workloads/reading';
 import { labelIndex } from './label-index';
-
-const tolerates = ({ key, operator, value = '', effect }: V1Toleration, taint: V1Taint): boolean =>
-  (!key || key === taint.key) &&
-  (!effect || effect === taint.effect) &&
-  (operator === 'Exists' || value === (taint.value ?? ''));
-
-/** How long a pod stays on an unreachable node; null if it is never evicted. Kubernetes uses the first matching toleration. */
-export function tolerationSeconds({ tolerations }: WorkloadPod): number | null {
-  const taint = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' };
-  const found = tolerations.find((each) => tolerates(each, taint));
-  if (!found) return 0;
-  return found.tolerationSeconds === undefined ? null : Math.max(0, found.tolerationSeconds);
-}
 
 export const matchesNode = (terms: V1NodeSelectorTerm[] | undefined, { name, labels }: WorkloadNode): boolean =>
   terms?.some(

@@ -15,6 +15,10 @@ export type Controller = Named & {
   claimTemplates: string[];
   /** The pod template sets `nodeName`, which bypasses the scheduler. */
   fixedNode: boolean;
+  /** Deployments only: the pod template appears to run a database. */
+  database?: boolean;
+  /** Deployments only: how many replicas a rolling update may stop before a new pod is ready. Unset for `Recreate`. */
+  maxUnavailable?: number;
 };
 
 export type WorkloadPod = Named &
@@ -31,6 +35,8 @@ export type WorkloadPod = Named &
     hostPath: boolean;
     /** The first path segment of each image. */
     registries: string[];
+    /** The `service_id` of each Rainbond component that the pod depends on. */
+    dependencies: string[];
     graceSeconds: number;
     tolerations: V1Toleration[];
     /** Required scheduling constraints. Preferences are omitted because they never block scheduling. */

@@ -11,6 +11,7 @@ import type {
 } from '@kubernetes/client-node';
 import { nodeReady, podReady, podState } from '../cluster-state';
 import { podRequests, quantityToNumber } from '../pod-requests';
+import { runsDatabase } from './database';
 import type { Controller, Named, WorkloadClaim, WorkloadNode, WorkloadPod, WorkloadVolume } from './reading';
 
 export type ControllerObject = V1Deployment | V1StatefulSet | V1DaemonSet;
@@ -52,8 +53,28 @@ export function summarizeController(kind: string, object: ControllerObject): Con
     claims: claimsOf(spec?.template?.spec?.volumes?.filter(({ name }) => !claimTemplates.includes(name))),
     claimTemplates,
     fixedNode: Boolean(spec?.template?.spec?.nodeName),
+    ...(kind === 'Deployment' && {
+      database: runsDatabase(spec?.template?.spec),
+      ...rollingUpdateOf(object as V1Deployment),
+    }),
   };
 }
+
+function rollingUpdateOf({ spec }: V1Deployment): Pick<Controller, 'maxUnavailable'> {
+  if (spec?.strategy?.type === 'Recreate') return {};
+  const { maxUnavailable = '25%', maxSurge = '25%' } = spec?.strategy?.rollingUpdate ?? {};
+  const pods = (limit: number | string) =>
+    typeof limit === 'number' ? limit : (Number.parseInt(limit, 10) * (spec?.replicas ?? 1)) / 100;
+  // If both limits round to zero, Kubernetes stops one pod.
+  return { maxUnavailable: Math.max(Math.floor(pods(maxUnavailable)), pods(maxSurge) === 0 ? 1 : 0) };
+}
+
+/** rbd-worker writes `WORKLOAD:SERVICE_ID,…` to `_DEPEND_SERVICE`, or to `DEPEND_SERVICE` in Rainbond 5. */
+const dependenciesOf = (spec: V1PodSpec | undefined): string[] =>
+  (spec?.containers ?? [])
+    .flatMap(({ env = [] }) => env.filter(({ name }) => /^_?DEPEND_SERVICE$/.test(name)))
+    .flatMap(({ value = '' }) => value.split(','))
+    .flatMap((entry) => entry.split(':')[1]?.trim() || []);
 
 export function summarizePod(pod: V1Pod): WorkloadPod {
   const { spec, metadata } = pod;
@@ -75,6 +96,7 @@ export function summarizePod(pod: V1Pod): WorkloadPod {
     claims: claimsOf(spec?.volumes),
     hostPath: writesToHost(spec),
     registries: (spec?.containers ?? []).map(({ image = '' }) => image.replace(/\/.*/, '')),
+    dependencies: dependenciesOf(spec),
     graceSeconds: spec?.terminationGracePeriodSeconds ?? 30,
     tolerations: spec?.tolerations ?? [],
     nodeSelector: spec?.nodeSelector,

@@ -37,5 +37,5 @@ test('the review predicts the gateway’s retry only for a cluster that has it',
       .at(-1)
       ?.lines.flatMap(({ below }) => below);
   expect(lines(true)?.at(-1)).toEqual({ text: 'applications.retried', values: { seconds: 2 } });
-  expect(lines(false)?.at(-1)).toEqual({ text: 'applications.hanging', values: { seconds: 20 } });
+  expect(lines(false)?.at(-1)).toEqual({ text: 'applications.hanging', values: { seconds: 39 } });
 });

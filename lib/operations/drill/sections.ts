@@ -45,11 +45,11 @@ function urlLine(url: string, { components, names }: Chosen): ReviewMessage {
   return { text: serving.length > 0 ? 'url' : 'unmatchedUrl', values: { url, names: serving }, below: [downtime] };
 }
 
-function replicatedLine({ applications, times }: AvailabilityModel, { gatewayRetries }: Chosen): ReviewMessage {
+function replicatedLine({ applications }: AvailabilityModel, { gatewayRetries }: Chosen): ReviewMessage {
   const seconds = gatewayRetries ? applications.slowestRequestSeconds : null;
   const requests = {
     text: seconds === null ? 'applications.hanging' : 'applications.retried',
-    values: { seconds: seconds ?? times.notReadySeconds },
+    values: { seconds: seconds ?? applications.staleEndpointSeconds },
   };
   return { text: 'applications.replicated', below: [requests] };
 }

@@ -1,6 +1,5 @@
-import { lossOf, worstFirst } from '@/lib/cluster/applications/affected';
+import { lossOf, withDisksIntact, worstFirst } from '@/lib/cluster/applications/affected';
 import { type Component, fullName, type Loss } from '@/lib/cluster/applications/component';
-import { withDisksIntact } from '../affected-applications';
 import type { Prediction, UrlPrediction } from './measurement';
 
 /** Limits the load on the probing host, which starts one curl process per URL each second. */

@@ -30,7 +30,7 @@ test.each<[Partial<Plan['kubernetes']>, number]>([
 });
 
 test('the recovery time of a replica with a volume depends on the storage type', () => {
-  expect(onStorage({ kind: 'longhorn' })).toMatchObject({ withVolume: { to: 209 }, statefulSet: { to: 239 } });
+  expect(onStorage({ kind: 'longhorn' })).toMatchObject({ withVolume: { to: 209 }, statefulSet: { to: 89 } });
   expect(onStorage({ kind: 'external-nfs' })).toMatchObject({ withVolume: { to: 59 }, statefulSet: 'confirmation' });
   expect(onStorage({ kind: 'none' })).toMatchObject({ withVolume: 'stays-down', statefulSet: 'stays-down' });
 });

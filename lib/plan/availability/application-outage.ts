@@ -4,7 +4,7 @@ import { storageClassOf } from '../kubernetes/storage-class';
 import { gatewayConnectSeconds } from '../rainbond/gateway';
 import type { Plan } from '../schema';
 import type { Seconds } from './requirement';
-import { detachSeconds, podReadySeconds, terminationSeconds, timesOf } from './times';
+import { detachSeconds, detectionSeconds, longhornSeconds, podReadySeconds, timesOf } from './times';
 
 /** `confirmation`: down until an operator confirms that the host is off. `stays-down`: its data is on the lost host. */
 type Recovery = Seconds | 'confirmation' | 'stays-down';
@@ -18,12 +18,15 @@ export type ApplicationOutage = {
    * doesn't configure the timeout.
    */
   slowestRequestSeconds: number | null;
+  /** How long clients without such a retry can reach the failed replica's address. */
+  staleEndpointSeconds: number;
 };
 
 export function applicationOutage(plan: Plan): ApplicationOutage {
   return {
     singleReplica: singleReplica(plan),
     slowestRequestSeconds: rainbondOf(plan).apisix ? gatewayConnectSeconds : null,
+    staleEndpointSeconds: detectionSeconds(plan),
   };
 }
 
@@ -37,6 +40,8 @@ function singleReplica(plan: Plan): ApplicationOutage['singleReplica'] {
   return {
     stateless,
     withVolume: after(shared ? 0 : detachSeconds),
-    statefulSet: traitsOf('storage', plan.storage.kind).freesPods ? after(terminationSeconds) : 'confirmation',
+    statefulSet: traitsOf('storage', plan.storage.kind).freesPods
+      ? { ...stateless, to: stateless.to + longhornSeconds.reattach }
+      : 'confirmation',
   };
 }

@@ -15,8 +15,33 @@ import type { Seconds } from './requirement';
  */
 export const detachSeconds = 360;
 
-/** Longhorn force-deletes an evicted pod when its grace period is over. This is Kubernetes' default. */
-export const terminationSeconds = 30;
+/** Longhorn's share of an outage, in seconds. docs/develop/decisions/011-longhorn.md has the measurements. */
+export const longhornSeconds = {
+  /** Detaching a block volume, then attaching and mounting it elsewhere. The CSI attacher may need a new leader first. */
+  reattach: 30,
+  /** The resync period of Longhorn's pod controller, which handles one volume of an evicted pod each time. */
+  podResync: 30,
+  /** kube-controller-manager's `attach-detach-reconcile-sync-period`. */
+  attachmentResync: 60,
+  /** I/O blocks until the engine drops a lost replica. Its timeout is 8 s, but writes on busy hosts failed for 36 s. */
+  lostReplica: 40,
+  /** Replacing a shared volume's NFS server, its grace period, and the restart of the pods that mount it. */
+  sharedVolume: { from: 60, to: 150 },
+} as const;
+
+/**
+ * The longest time from a pod's eviction until its replacement has its Longhorn volumes.
+ * @param released whether the service slipway-volume-failover ends the idle waits for this pod
+ */
+export function longhornMoveSeconds(pod: { graceSeconds: number; blockVolumes: number }, released: boolean): number {
+  const { reattach, podResync, attachmentResync } = longhornSeconds;
+  if (released) return reattach;
+  const deleted = pod.graceSeconds + podResync * Math.max(1, pod.blockVolumes);
+  return pod.blockVolumes > 0 ? deleted + attachmentResync + reattach : deleted;
+}
+
+/** From this length, a pause of all requests counts as an outage, even if no pod stops. */
+export const outageSeconds = 60;
 
 /**
  * Leader election if the failed host ran the active controller manager: a 15 s lease plus a retry. The new leader
@@ -24,7 +49,7 @@ export const terminationSeconds = 30;
  */
 const electionSeconds = 17;
 /** Time for a Rainbond pod with a cached image to become Ready. Its first probe runs after 5 to 8 s. */
-const startSeconds = 15;
+export const startSeconds = 15;
 
 export type Times = {
   /**
@@ -75,6 +100,10 @@ export function podReadySeconds(plan: Plan, from: number): Seconds {
     (tunesControlPlane(plan) ? fastFailover.monitorSeconds : 5);
   return { from, to: from + electionSeconds + monitorSeconds + startSeconds };
 }
+
+/** The longest time until a failed node is NotReady, and its pods stop receiving Service traffic. */
+export const detectionSeconds = (plan: Plan): number =>
+  podReadySeconds(plan, timesOf(plan).notReadySeconds).to - startSeconds;
 
 /** Reads an argument from the override's ClusterConfiguration. Null if unset or unparsable. */
 function extraArg(text: string, component: string, name: string): string | null {

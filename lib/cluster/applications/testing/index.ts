@@ -1,4 +1,11 @@
-import type { V1Node, V1PersistentVolumeSpec, V1Pod, V1PodSpec } from '@kubernetes/client-node';
+import type {
+  V1Container,
+  V1DeploymentStrategy,
+  V1Node,
+  V1PersistentVolumeSpec,
+  V1Pod,
+  V1PodSpec,
+} from '@kubernetes/client-node';
 import type { FakeApi } from '@/lib/kubernetes/testing/fake-api';
 import { WorkloadStore } from '@/lib/kubernetes/workloads/store';
 import type { Plan } from '@/lib/plan/schema';
@@ -16,7 +23,20 @@ export type Sample = {
   spec?: Partial<V1PodSpec>;
   volume?: V1PersistentVolumeSpec;
   crashing?: boolean;
+  container?: Partial<V1Container>;
+  strategy?: V1DeploymentStrategy;
 };
+
+/** A Rainbond component whose `service_id` is its name, with its dependencies as rbd-worker records them. */
+export const inRainbond = (name: string, needs: string[] = [], more: Sample = {}, application = 'mall'): Sample => ({
+  ...more,
+  name,
+  labels: { service_id: name, rainbond_app: application },
+  container: {
+    env: [{ name: '_DEPEND_SERVICE', value: needs.map((id) => `${application}-${id}:${id}`).join() }],
+    ...more.container,
+  },
+});
 
 export const hostname = 'kubernetes.io/hostname';
 export const nodeAffinityFor = (host: string, key = hostname) => ({
@@ -53,7 +73,14 @@ export function objectsOf(sample: Sample) {
   const labels = { name, ...sample.labels };
   const claim = `data-${name}-0`;
   const spec: V1PodSpec = {
-    containers: [{ name, resources: { requests: { memory } }, volumeMounts: [{ name: 'data', mountPath: '/data' }] }],
+    containers: [
+      {
+        name,
+        resources: { requests: { memory } },
+        volumeMounts: [{ name: 'data', mountPath: '/data' }],
+        ...sample.container,
+      },
+    ],
     volumes: volume ? [{ name: 'data', persistentVolumeClaim: { claimName: claim } }] : [],
     ...tolerationsFor(5),
     ...sample.spec,
@@ -96,7 +123,7 @@ export function objectsOf(sample: Sample) {
   };
   return {
     pods,
-    deployments: kind === 'Deployment' ? [{ metadata, spec: controller }] : [],
+    deployments: kind === 'Deployment' ? [{ metadata, spec: { ...controller, strategy: sample.strategy } }] : [],
     statefulsets: kind === 'StatefulSet' ? [{ metadata, spec: stateful }] : [],
     daemonsets: kind === 'DaemonSet' ? [{ metadata, spec: controller }] : [],
     claims: volume
@@ -131,7 +158,15 @@ export function readingsOf(
     for (const resource of ['deployments', 'statefulsets', 'daemonsets'] as const)
       objects[resource].forEach(store.controllers[resource].seen);
   }
-  return { workloads: store.reading(), gatewayRetries: true, unanswering: [], names: null, routes: [], replicas: null };
+  return {
+    workloads: store.reading(),
+    gatewayRetries: true,
+    releasesVolumes: true,
+    unanswering: [],
+    names: null,
+    routes: [],
+    replicas: null,
+  };
 }
 
 /** Equal shares of four kinds of workloads, all in one namespace. */
@@ -146,4 +181,11 @@ export const manySamples = (count: number, hosts: string[]): Sample[] =>
       { volume: localVolume(first) },
     ];
     return { name, on: [first], ...variants[index % variants.length] };
+  });
+
+/** `manySamples` in applications of ten. Each depends on the next two, and the last ones close the cycle. */
+export const chainedSamples = (count: number, hosts: string[]): Sample[] =>
+  manySamples(count, hosts).map((sample, index) => {
+    const needs = [1, 2].map((step) => `service-${(index + step) % count}`);
+    return inRainbond(`service-${index}`, needs, sample, `app${Math.floor(index / 10)}`);
   });

@@ -1,9 +1,7 @@
 import { schedulable } from '@/lib/plan/availability/holders';
 import { require, requireDisk } from '@/lib/plan/availability/requirements/require';
+import { longhornSeconds } from '@/lib/plan/availability/times';
 import type { Availability } from '../../module';
-
-/** Volume failover time in seconds, from the limit in Longhorn's tests to the time measured on emulated machines. */
-const takeover = { from: 60, to: 150 };
 
 /**
  * Replicas are on different hosts, but their placement is unknown. One replica suffices, because Kubernetes selects the
@@ -17,7 +15,7 @@ const availability: Availability<'storage', 'longhorn'> = (plan, { replicas }) =
     io: [
       require('storage.longhorn.replicas', 'longhorn-host', hosts, enough, {
         now: Math.max(enough, hosts.length),
-        heals: { seconds: takeover, only: ['kubernetes-api'], meanwhile: 'down' },
+        heals: { seconds: longhornSeconds.sharedVolume, only: ['kubernetes-api'], meanwhile: 'down' },
         placeUnknown: true,
         values,
       }),

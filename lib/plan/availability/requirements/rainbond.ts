@@ -4,7 +4,7 @@ import { rainbondOf, traitsOf } from '@/lib/modules/of-plan';
 import type { Plan } from '../../schema';
 import { schedulable, withRole } from '../holders';
 import type { Capability, CapabilityId, Requirement } from '../requirement';
-import { detachSeconds, terminationSeconds } from '../times';
+import { detachSeconds, longhornSeconds } from '../times';
 import { pinned, replicated, statefulPodRequirement } from './pods';
 import { queueReplicas, rainbondReplicas } from './replicas';
 import { require } from './require';
@@ -86,7 +86,7 @@ export function uploads(plan: Plan): Capability | null {
   const hosts = schedulable(plan);
   const onHost = volumePlacementOf(plan) === 'host';
   const onStorage = traitsOf('storage', plan.storage.kind).freesPods
-    ? replicated(plan, 'uploads.freed', 'object-store', hosts, 1, { extraSeconds: terminationSeconds })
+    ? replicated(plan, 'uploads.freed', 'object-store', hosts, 1, { extraSeconds: longhornSeconds.reattach })
     : statefulPodRequirement('uploads.stateful', 'object-store', hosts);
   return {
     id: 'uploads',

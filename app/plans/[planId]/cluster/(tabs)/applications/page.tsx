@@ -2,7 +2,6 @@ import { ApplicationsTab } from '@/components/applications/applications-tab';
 import { listPage } from '@/components/applications/list-page';
 import { NoCluster } from '@/components/cluster/no-cluster';
 import { requireUser } from '@/lib/auth/current-user';
-import { summaryOf } from '@/lib/cluster/applications/summary';
 import { applicationsWithBackups } from '@/lib/operations/volumes/application-backups';
 import { loadCluster, operationsForTab, type TabProps, titleOf } from '../load-cluster';
 
@@ -24,7 +23,6 @@ export default async function Page({ params, searchParams }: TabProps & { search
       {...listPage(components, await searchParams)}
       planId={planId}
       total={components.length}
-      counts={summaryOf(components).outcomes}
       hosts={[...new Set([...plan.hosts.map(({ name }) => name), ...components.flatMap(({ hosts }) => hosts)])]}
       mayRestore={operationsForTab('backups', plan, user).includes('restore-volume')}
     />
