@@ -272,7 +272,7 @@ test('verifies a Rainbond password before saving it', () =>
 
 test('a running host can’t be confirmed as off', () => expectRefusedWhileRunning(page, planAddress(page), 'web-b'));
 
-test('Slipway predicts four different outcomes for the applications on PostgreSQL’s host @failover', async () => {
+test('Slipway predicts the outcomes for the applications on PostgreSQL’s host @failover', async () => {
   lostName = (await livePods('node1', orders.database))[0]?.host ?? '';
   stays = nodes.find((node) => node !== nodeOf(lostName)) ?? '';
   await deployNotes(stays, lostName);
@@ -336,7 +336,6 @@ test('with two replicas, no request waits out the gateway’s default timeout @f
   );
   expect(slowestRequestMs(answered, killed)).toBeLessThan(defaultConnectMs);
   expect((await livePods(stays, orders.web)).map(({ name }) => name)).toContain(survivingWebPod);
-  predictions.print('orders-web', outageMs(visitor, killed));
 });
 
 test('the Overview and the API name the stopped applications @failover', () => predictions.expectStoppedShown());
@@ -355,6 +354,7 @@ test('PostgreSQL moves once its host is confirmed as off, and has every acknowle
   const confirmed = Date.now();
   await expect.poll(ordering.last, { timeout: 8 * 60_000 }).toBeGreaterThan(last);
   console.log(`PostgreSQL committed again ${since(confirmed)} after that`);
+  predictions.print('orders-web', Date.now() - killed);
   predictions.print('orders-postgres', Date.now() - killed);
   await expectNoLostWrites(ordering, 'PostgreSQL');
 });

@@ -1,11 +1,12 @@
 import { expect } from '@playwright/test';
 import type { TemplateCluster } from '../template/cluster';
 import { firstHosts, waitUntilWhole } from '../template/hosts';
+import { predictLoss } from '../template/predictions';
 import { lab } from '../testing/lab';
 import { waitForMysqlGroup } from '../testing/mysql';
 import { type Action, expectHealth, patiently, readHealth } from './month';
 import { runOperation } from './runs';
-import { expectWritesToResume } from './writes';
+import { appNames, expectWritesToResume, longestGapMs } from './writes';
 
 /** Faults that come from outside Slipway. A failed event leaves its fault in place for debugging. */
 
@@ -16,8 +17,12 @@ const onAllHosts = (command: string) => Promise.all(firstHosts.map((name) => lab
 export const loseHost =
   (fault: 'kill' | 'cut'): Action =>
   async (month, { target, platform, meanwhile }) => {
+    const running = appNames.filter((name) => name !== month.restoring);
+    const compare = await predictLoss(month.cluster, target);
+    const began = Date.now();
     await lab.run(fault, target);
     await expectWritesToResume(month, platform);
+    for (const name of running) compare(name, longestGapMs(month.writes[name], began));
     await meanwhile();
     await expectHealth(month.cluster, { state: 'degraded', hostsDown: [target] });
     await lab.run('start', target);

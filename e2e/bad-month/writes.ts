@@ -9,9 +9,9 @@ import { addOrder, waitForOrders } from '../testing/reference-app';
 import { startContinuousWriter, type Writer } from '../testing/writer';
 import { type Month, patiently } from './month';
 
-const appNames = ['orders', 'files'] as const;
+export const appNames = ['orders', 'files'] as const;
 export type AppName = (typeof appNames)[number];
-export type AppWrites = { claim: string; ledger: Ledger; writer: Writer };
+export type AppWrites = { claim: string; ledger: Ledger; writer: Writer; acknowledgedAt: number[] };
 
 /** Clients of Rainbond's MySQL and of etcd, for one event. `rolledBack` spans the API writes that an etcd restore may discard. */
 export type PlatformWrites = { database: Writer; api: Writer; rolledBack?: Span };
@@ -23,9 +23,11 @@ export async function startAppWrites({ entry, apps }: TemplateCluster, name: App
   const claim = await claimOf(name === 'orders' ? apps.orders.database : apps.files.pods);
   const ledger = new Ledger(await waitForOrders(entry, apps[name]));
   const first = ledger.last + 1;
+  const acknowledgedAt: number[] = [];
   async function write(index: number): Promise<boolean> {
     await addOrder(entry, apps[name], first + index);
     ledger.acknowledge(first + index);
+    acknowledgedAt.push(Date.now());
     return true;
   }
   // The ledger finds lost writes, so stopping needs no read.
@@ -33,7 +35,13 @@ export async function startAppWrites({ entry, apps }: TemplateCluster, name: App
     write: (index) => write(index).catch(() => false),
     collect: async () => [],
   });
-  return { claim, ledger, writer };
+  return { claim, ledger, writer, acknowledgedAt };
+}
+
+/** The longest time without an acknowledged write between `since` and now. */
+export function longestGapMs({ acknowledgedAt }: AppWrites, since: number): number {
+  const times = [...acknowledgedAt.filter((at) => at > since), Date.now()];
+  return Math.max(...times.map((at, index) => at - (times[index - 1] ?? since)));
 }
 
 export function startPlatformWrites(

@@ -4,9 +4,10 @@ import { type Component, fullName, type Outcome } from '../../lib/cluster/applic
 import { planAddress } from '../testing/journey';
 import { saveScreenshot } from '../testing/looks';
 
-/** One workload per predicted outcome. The failover tests verify each outcome independently of Slipway. */
+/** The failover tests verify each outcome independently of Slipway. */
 const expected = {
-  'orders-web': 'keeps-running',
+  // Its front page keeps running, but its orders wait for PostgreSQL.
+  'orders-web': 'needs-person',
   'shop-server': 'returns',
   'orders-postgres': 'needs-person',
   notes: 'loses-data',
@@ -59,6 +60,7 @@ export async function recordPredictions(page: Page, host: string) {
         const now = await read();
         for (const workload of Object.keys(expected) as Workload[])
           expect(find(workload, now).state === 'down', workload).toBe(stopped.includes(workload));
+        expect(find('orders-web', now).blockedBy?.id).toBe(find('orders-postgres').id);
       }).toPass(patiently);
       await showTab('applications-host-lost');
     },

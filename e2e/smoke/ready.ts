@@ -32,6 +32,8 @@ type ComponentSpec = {
   /** The mount path. */
   volume?: string;
   env?: Record<string, string>;
+  /** The ID of a component that this one depends on. */
+  dependsOn?: string;
 };
 
 /** `port` is the port that the Dockerfile exposes. */
@@ -50,7 +52,7 @@ type Component = {
 export type RainbondConsole = {
   /** Returns the new application's ID. Replaces an application with the same name. */
   createApplication(name: string): Promise<number>;
-  addComponent(application: number, spec: ComponentSpec): Promise<Component>;
+  addComponent(application: number, spec: ComponentSpec): Promise<Component & { id: string }>;
   /** Requires the real Rainbond. */
   addSourceComponent(application: number, spec: SourceSpec): Promise<Component>;
   /** Resolves when the console accepts the action. Stopping deletes a component's workload and keeps its claims. */
@@ -157,8 +159,8 @@ export async function signIn(entry: string, { user, password }: Login, consolePo
     return z.object({ group_id: z.number() }).parse(group.bean).group_id;
   }
 
-  async function addComponent(application: number, spec: ComponentSpec): Promise<Component> {
-    const { name, image, port, protocol, stateful, arch, volume, env = {} } = spec;
+  async function addComponent(application: number, spec: ComponentSpec): Promise<Component & { id: string }> {
+    const { name, image, port, protocol, stateful, arch, volume, env = {}, dependsOn } = spec;
     const component = await team('POST', 'apps/docker_run', {
       group_id: application,
       image_type: 'docker_image',
@@ -176,7 +178,9 @@ export async function signIn(entry: string, { user, password }: Login, consolePo
     await team('POST', `apps/${alias}/ports`, { port, protocol, is_inner_service: true });
     const data = { volume_name: 'data', volume_path: volume, volume_type: 'share-file', volume_capacity: 1 };
     if (volume) await team('POST', `apps/${alias}/volumes`, data);
-    return createInRegion(alias, port);
+    const created = await createInRegion(alias, port);
+    if (dependsOn) await team('POST', `apps/${alias}/dependency`, { dep_service_id: dependsOn });
+    return { ...created, id: z.object({ service_id: z.string() }).parse(component.bean).service_id };
   }
 
   async function addSourceComponent(application: number, { name, gitUrl, port }: SourceSpec): Promise<Component> {

@@ -7,6 +7,7 @@ import { expectStorageStatus, slowPollOptions } from '../testing/volume-writer';
 import type { TemplateCluster } from './cluster';
 import { firstHosts, kubectl, waitUntilWhole } from './hosts';
 import { startLocalClient } from './local-client';
+import { predictLoss } from './predictions';
 import { moveVolumesTo, underWrites } from './workloads';
 
 /** Fails the host of both volumes under writes, and brings it back after they have moved. No one confirms the failure. */
@@ -17,8 +18,11 @@ async function failAndReturn(cluster: TemplateCluster, host: string, fault: 'kil
   // An open cluster page would take processor time from the failover.
   await page.goto(plan);
   try {
+    const compare = await predictLoss(cluster, host);
     const gaps = await underWrites(cluster, () => lab.run(fault, host));
     console.log(`${fault} ${host}: database ${gaps.database / 1000} s, shared volume ${gaps.sharedVolume / 1000} s`);
+    compare('orders', gaps.database);
+    compare('files', gaps.sharedVolume);
     const moved = await livePods(survivor, apps.orders.database);
     expect(moved.map((pod) => pod.host === host)).toEqual([false]);
     await expectStorageStatus(page, plan, 'Degraded');

@@ -64,6 +64,7 @@ export async function deployReferenceApp(
     protocol: 'http',
     // Rainbond names a component's Service after its alias.
     env: { PGHOST: database.alias, PGPASSWORD: password },
+    dependsOn: database.id,
   });
   const app = {
     host: await web.publish(),

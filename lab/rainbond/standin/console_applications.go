@@ -25,6 +25,7 @@ var applicationRoutes = []consoleRoute{
 	})},
 	{"PUT " + componentPath + "deploytype", false, changing(setType)},
 	{"POST " + componentPath + "envs", false, changing(addVariable)},
+	{"POST " + componentPath + "dependency", false, changing(addDependency)},
 	{"POST " + componentPath + "horizontal", false, changing(scale)},
 	{"POST " + componentPath + "ports", false, changing(func(r *request, c object) {
 		c["port"], c["protocol"], c["inner"] = r.json["port"], r.json["protocol"], r.json["is_inner_service"]
@@ -174,6 +175,23 @@ func addVariable(r *request, c object) {
 		panic(refusal{400, "params error"})
 	}
 	c["env"] = append(items(c, "env"), object{"name": name, "value": str(r.json, "attr_value")})
+}
+
+// addDependency reaches the pods at the next deployment, as in the real console.
+func addDependency(r *request, c object) {
+	id := str(r.json, "dep_service_id")
+	if id == "" || id == str(c, "id") {
+		panic(refusal{400, "invalid dependency"})
+	}
+	rows := r.sql("SELECT spec FROM tenant_service WHERE service_id = ?", id)
+	if len(rows) == 0 {
+		panic(refusal{404, "dependency service not found"})
+	}
+	var other object
+	if json.Unmarshal([]byte(rows[0][0]), &other); other["inner"] != true {
+		panic(refusal{201, "the dependency has no inner port"})
+	}
+	c["dependencies"] = strings.TrimPrefix(str(c, "dependencies")+","+workloadOf(other)+":"+id, ",")
 }
 
 func scale(r *request, c object) {

@@ -101,6 +101,9 @@ func start(k *kube, c object) error {
 	if c["env"] != nil {
 		container["env"] = c["env"]
 	}
+	if dependencies := str(c, "dependencies"); dependencies != "" {
+		container["env"] = append(items(c, "env"), object{"name": "_DEPEND_SERVICE", "value": dependencies})
+	}
 	pod := object{"containers": []any{container}, "terminationGracePeriodSeconds": 10}
 	if login, err := k.get(core + "/namespaces/" + os.Getenv("POD_NAMESPACE") + "/secrets/" + pullSecretName); err == nil {
 		pod["imagePullSecrets"] = []any{object{"name": pullSecretName}}
