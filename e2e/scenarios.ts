@@ -1,3 +1,5 @@
+import { longhornReleases } from '@/lib/modules/storage/longhorn/release';
+
 /**
  * Every test that needs lab hosts belongs to a scenario of this table. CI runs `smoke`; the others run by name
  * (docs/develop/testing.md).
@@ -9,6 +11,7 @@ export const prerequisites = {
   'next-kubernetes': { variable: 'SLIPWAY_E2E_UPGRADE_LAB', fallback: '../shared/lab/upgrade', file: 'make-bundle' },
   ceph: { variable: 'LAB_CEPH', file: 'rook' },
   longhorn: { variable: 'LAB_LONGHORN', file: 'longhorn' },
+  'older-longhorn': { variable: 'LAB_LONGHORN', file: `longhorn/longhorn-${longhornReleases.at(-2)}.yaml` },
   'nfs-provisioner': { variable: 'LAB_NFS_PROVISIONER', file: '' },
 } satisfies Record<string, { variable: string; fallback?: string; file: string }>;
 export type Prerequisite = keyof typeof prerequisites;
@@ -465,6 +468,15 @@ export const scenarios: Scenario[] = [
     needs: ['longhorn'],
     minutes: 30,
     paths: [...longhorn, ...snapshotBackups],
+  },
+  {
+    name: 'upgrade-longhorn',
+    about: 'two real Longhorn releases under writers: refusals, a cancelled upgrade, live and detached engines',
+    command: spec('upgrade-longhorn'),
+    needs: ['older-longhorn'],
+    minutes: 25,
+    golden: ['upgrade-longhorn'],
+    paths: [...longhorn, ...storageClients, ...operation('upgrade-longhorn')],
   },
   {
     name: 'rainbond-on-longhorn',

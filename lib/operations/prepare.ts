@@ -34,6 +34,7 @@ import { prepareNfsSwitch } from './switch-nfs/prepare';
 import { prepareEtcdRestoreTest } from './try-etcd-restore/prepare';
 import { prepareUninstall } from './uninstall-rainbond/prepare';
 import { prepareUpgrade } from './upgrade-kubernetes/prepare';
+import { prepareLonghornUpgrade } from './upgrade-longhorn/prepare';
 import { prepareRainbondUpgrade } from './upgrade-rainbond/prepare';
 
 /** The server-side part of each operation. */
@@ -61,6 +62,7 @@ const prepares: Record<OperationName, Prepare<never>> = {
   'remove-host': prepareRemoval,
   'upgrade-kubernetes': prepareUpgrade,
   'upgrade-rainbond': prepareRainbondUpgrade,
+  'upgrade-longhorn': prepareLonghornUpgrade,
   'restart-hosts': prepareRestart,
   'enter-maintenance': prepareMaintenance,
   'end-maintenance': prepareMaintenanceEnd,

@@ -28,6 +28,7 @@ import { switchNfs } from './switch-nfs/operation';
 import { tryEtcdRestore } from './try-etcd-restore/operation';
 import { uninstallRainbond } from './uninstall-rainbond/operation';
 import { upgradeKubernetes } from './upgrade-kubernetes/operation';
+import { upgradeLonghorn } from './upgrade-longhorn/operation';
 import { upgradeRainbond } from './upgrade-rainbond/operation';
 
 const all = {
@@ -54,6 +55,7 @@ const all = {
   'remove-host': removeHost,
   'upgrade-kubernetes': upgradeKubernetes,
   'upgrade-rainbond': upgradeRainbond,
+  'upgrade-longhorn': upgradeLonghorn,
   'restart-hosts': restartHosts,
   'enter-maintenance': enterMaintenance,
   'end-maintenance': endMaintenance,

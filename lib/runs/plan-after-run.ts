@@ -9,16 +9,16 @@ import type { Runbook } from '@/lib/runbook/runbook';
 type Row = { planId: string; runRevision: number; revision: number; document: unknown; by: string };
 
 /**
- * Updates the latest plan revision after a successful run: removed hosts, the first control plane, Kubernetes and
- * Rainbond versions, and MySQL and NFS primaries. Call it in the transaction that finishes the run, so both commit
+ * Updates the latest plan revision after a successful run: removed hosts, the first control plane, upgraded
+ * versions, and MySQL and NFS primaries. Call it in the transaction that finishes the run, so both commit
  * together. If the plan has no other edits, the new revision matches the cluster and becomes the run's revision.
  */
 export async function updatePlanAfterRun(
   client: PoolClient,
   runId: string,
-  { removes = [], begins, kubernetes, rainbond, mysqlPrimary, nfsPrimary }: Runbook,
+  { removes = [], begins, kubernetes, rainbond, longhorn, mysqlPrimary, nfsPrimary }: Runbook,
 ): Promise<void> {
-  if (removes.length === 0 && !begins && !kubernetes && !rainbond && !mysqlPrimary && !nfsPrimary) return;
+  if (removes.length === 0 && !begins && !kubernetes && !rainbond && !longhorn && !mysqlPrimary && !nfsPrimary) return;
   const { rows } = await client.query<Row>(
     `SELECT plan.id AS "planId", run.plan_revision AS "runRevision", plan.revision, revision.document, run.created_by AS by
      FROM run JOIN plan ON plan.id = run.plan_id
@@ -32,7 +32,10 @@ export async function updatePlanAfterRun(
   const plan = migratePlan(row.document);
   const left = removes.reduce(withoutHost, plan);
   const hosts = left.hosts.toSorted((a, b) => Number(b.name === begins) - Number(a.name === begins));
-  const after = withPrimaries(withVersions({ ...left, hosts }, { kubernetes, rainbond }), { mysqlPrimary, nfsPrimary });
+  const after = withPrimaries(withVersions({ ...left, hosts }, { kubernetes, rainbond, longhorn }), {
+    mysqlPrimary,
+    nfsPrimary,
+  });
   if (isDeepStrictEqual(after, plan)) return;
   const next = revision + 1;
   await client.query(

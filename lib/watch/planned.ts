@@ -36,6 +36,7 @@ const effects: Record<string, Effect | undefined> = {
   'add-hosts': { restarts: capabilityIds },
   'remove-host': { restarts: rainbond },
   'upgrade-rainbond': { stops: ['builds', 'rainbond-console'], restarts: [...rainbond, 'database'] },
+  'upgrade-longhorn': { restarts: ['storage-io'] },
   'uninstall-rainbond': { stops: [...rainbond, 'database', 'storage-io'] },
   'migrate-console': { stops: ['rainbond-console'] },
   'restore-mysql': { stops: database },

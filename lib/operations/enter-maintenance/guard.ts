@@ -7,7 +7,13 @@ import type { OperationName } from '../registry';
 /**
  * Operations that run on every host or take a second host out of service. Repairs and restores have their own checks.
  */
-const needAllHosts: OperationName[] = ['install', 'upgrade-kubernetes', 'upgrade-rainbond', 'drill'];
+const needAllHosts: OperationName[] = [
+  'install',
+  'upgrade-kubernetes',
+  'upgrade-rainbond',
+  'upgrade-longhorn',
+  'drill',
+];
 /** Operations that are blocked only while the host is off. They repair the API, which is needed to end maintenance. */
 const needRunningHosts: OperationName[] = ['renew-certificates', 'defragment-etcd'];
 

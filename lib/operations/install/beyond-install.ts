@@ -5,6 +5,7 @@ import { HostError } from '@/lib/hosts/error';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
 import { distributionOf, lineOf } from '@/lib/modules/of-plan';
+import { releaseOf } from '@/lib/modules/storage/longhorn/release';
 import { upgradesRainbond } from '@/lib/plan/changes/changes';
 import { releaseName } from '@/lib/plan/releases/rainbond-releases';
 import { isAtLeast } from '@/lib/plan/releases/version';
@@ -12,7 +13,10 @@ import type { Plan } from '@/lib/plan/schema';
 import { inspectRainbond } from '../upgrade-rainbond/look';
 
 /** A version change that requires an upgrade. Messages: `operations.install.refused.<code>`. */
-export type RequiredUpgrade = { code: 'upgrade' | 'upgrade-rainbond'; values: { found: string; wanted: string } };
+export type RequiredUpgrade = {
+  code: 'upgrade' | 'upgrade-rainbond' | 'upgrade-longhorn';
+  values: { found: string; wanted: string };
+};
 
 /**
  * Timeout for reading the cluster. The review must load even if the cluster is unreachable, so an install can repair
@@ -33,10 +37,18 @@ export async function findRequiredUpgrade(
 ): Promise<RequiredUpgrade | null> {
   return (
     before &&
-    ((await otherKubernetes(planId, before, plan)) ??
+    (otherLonghorn(before, plan) ??
+      (await otherKubernetes(planId, before, plan)) ??
       (await newerRainbond(planId, before, plan)) ??
       (await revertedRainbond(planId, before, plan)))
   );
+}
+
+/** Also applies if the managers already run the release: only the upgrade replaces the engines. */
+function otherLonghorn({ storage: before }: Plan, { storage }: Plan): RequiredUpgrade | null {
+  if (before.kind !== 'longhorn' || storage.kind !== 'longhorn') return null;
+  const [found, wanted] = [releaseOf(before).release, releaseOf(storage).release];
+  return found === wanted ? null : { code: 'upgrade-longhorn', values: { found, wanted } };
 }
 
 async function ask<T>(planId: string, question: (api: ApiClient) => Promise<T>): Promise<T | null> {

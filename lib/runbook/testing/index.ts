@@ -30,6 +30,7 @@ import { compileMysqlSwitch } from '@/lib/operations/switch-mysql/compile';
 import { compileNfsSwitch } from '@/lib/operations/switch-nfs/compile';
 import { compileEtcdRestoreTest } from '@/lib/operations/try-etcd-restore/compile';
 import { compileUpgrade } from '@/lib/operations/upgrade-kubernetes/compile';
+import { compileLonghornUpgrade } from '@/lib/operations/upgrade-longhorn/compile';
 import { compileRainbondUpgrade } from '@/lib/operations/upgrade-rainbond/compile';
 import { artifactSource } from '@/lib/plan/artifact-source';
 import { migratePlan } from '@/lib/plan/document/migrate-plan';
@@ -193,6 +194,14 @@ const onInstalled: Record<string, [string, (plan: Plan, host: PlanHost, facts: F
     },
   ],
   'restore-etcd': ['three-hosts-debian', (plan) => compileRestore(plan, plan.hosts, snapshot)],
+  'upgrade-longhorn': [
+    templateCase,
+    (plan, _host, facts) => {
+      const { storage } = plan;
+      if (storage.kind !== 'longhorn' || !storage.release) return null;
+      return compileLonghornUpgrade(plan, { ...storage, release: storage.release }, facts, goldenBundle(templateCase));
+    },
+  ],
   'try-etcd-restore': [
     'three-hosts-debian',
     (plan, host) => compileEtcdRestoreTest(plan, host, { ...snapshot, openBytes: 1000, revision: '4711' }),

@@ -17,7 +17,7 @@ keeps_release() {
   local running
   running=$(running_release) || return 1
   [ -z "$running" ] || [ "$running" = "v$release" ] || {
-    echo "The cluster runs Longhorn $running, but the plan specifies v$release. An install never upgrades Longhorn: upgrade it to v$release or later by its own guide, or choose the storage option \"Existing StorageClass\""
+    echo "The cluster runs Longhorn $running, but the plan specifies v$release. An install never upgrades Longhorn: use \"Upgrade Longhorn\" on the cluster page"
     return 1
   }
 }

@@ -135,14 +135,16 @@ export const planStorageSupport = rule('plan.storage.support', 'storage', ({ pla
       ...(['ext4', 'xfs'].includes(type) ? [] : say('filesystem', type)),
     ];
   });
-  const { kubernetes } = releaseOf(storage);
+  const { oldestKubernetes, kubernetes } = releaseOf(storage);
+  const minor = kubernetesMinor(plan.kubernetes.version) ?? kubernetes;
   const warn = (problem: string, found = ''): RuleFinding => ({
     severity: 'warn',
     values: { problem, host: '', found },
   });
   return [
     ...ofHosts,
-    ...((kubernetesMinor(plan.kubernetes.version) ?? 0) > kubernetes ? [warn('version', `1.${kubernetes}`)] : []),
+    ...(minor < oldestKubernetes ? [{ ...warn('older', `1.${oldestKubernetes}`), severity: 'block' as const }] : []),
+    ...(minor > kubernetes ? [warn('version', `1.${kubernetes}`)] : []),
     ...(storage.productionSettings ? [] : [{ ...warn('settings'), fix: useProductionSettings.offer({}) }]),
   ];
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { classify, fixed, inPlace, oneWay } from '@/lib/plan/changes/policy';
+import { byOperation, classify, fixed, inPlace, oneWay } from '@/lib/plan/changes/policy';
 import { longhornReleases } from './release';
 
 /** Longhorn on the cluster's own hosts. */
@@ -27,7 +27,7 @@ classify(schema.shape, {
   storageClass: fixed('volumes'),
   productionSettings: oneWay('storage'),
   overProvisioningPercent: inPlace('newVolumes'),
-  release: fixed('volumes'),
+  release: byOperation('upgrade-longhorn'),
 });
 
 export default schema;

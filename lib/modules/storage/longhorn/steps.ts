@@ -42,8 +42,16 @@ function trimming(wanted: boolean | undefined, path: string): string {
     : '';
 }
 
-/** Installs Longhorn from the upstream manifest, with the plan's settings and StorageClass. */
-function longhorn(target: ServiceTarget, storage: ModuleSettings<'storage', 'longhorn'>, needs: string[]): Step {
+/**
+ * Installs Longhorn from the upstream manifest, with the plan's settings and StorageClass.
+ * @param upgrade bash that defines `may_upgrade SECONDS` and `is_upgraded`. Without it, the step never changes the release.
+ */
+export function longhornStep(
+  target: Pick<ServiceTarget, 'runner' | 'bundle'>,
+  storage: ModuleSettings<'storage', 'longhorn'>,
+  needs: string[],
+  upgrade = '',
+): Step {
   const { release, manifest } = releaseOf(storage);
   const found = findFile(target.bundle, 'Longhorn', `^${manifest.path.replaceAll('.', '\\.')}$`);
   const { upload } = archiveUpload(found, true);
@@ -55,14 +63,15 @@ function longhorn(target: ServiceTarget, storage: ModuleSettings<'storage', 'lon
   const settingsText = settingsManifest(percent);
   const made = storageClassScripts(storageClass, provisioner, classFile);
   const sum = sha256(found.sha256 + settingsText + (productionSettings ? trimManifest + withRequests : ''));
-  const state = `${functions}
+  const runs = upgrade ? 'is_upgraded && longhorn_runs' : 'longhorn_runs';
+  const state = `${functions}${upgrade && `\n${upgrade}`}
 ${scriptFile('lib/modules/storage/longhorn/release.sh', { release })}
 ${scriptFile('lib/modules/storage/longhorn/replica-timeout.sh', { stale_minutes: staleReplicaMinutes })}
 ${made.state}
 as_wanted() {
   class_is || return 1
   [ "$(mark_of -n ${longhornNamespace} get daemonset longhorn-manager)" = ${sum} ] || runs_newer || { echo 'Longhorn is not installed, or its manifest is outdated'; return 1; }
-  longhorn_runs && has_replica_timeouts${productionSettings ? ' && has_trim' : ''}
+  ${runs} && has_replica_timeouts${productionSettings ? ' && has_trim' : ''}
 }`;
   return clusterStep(target, {
     action: 'longhorn',
@@ -80,11 +89,10 @@ as_wanted >/dev/null 2>&1 || exit 1`,
     act: `${state}
 ${made.refuse}
 ${scriptFile('lib/modules/storage/longhorn/guards.sh', { percent })}
-if runs_newer; then
+${upgrade && `${waitFor}\nmay_upgrade 300 >&2\n`}if runs_newer; then
 echo "Longhorn $(running_release) is newer than the plan's release. Its manifest and settings are left unchanged"
 else
-keeps_release >&2
-${percent < legacyOverProvisioningPercent ? 'volumes_fit >&2\n' : ''}# first, so that Longhorn begins with them
+${upgrade ? '' : 'keeps_release >&2\n'}${percent < legacyOverProvisioningPercent ? 'volumes_fit >&2\n' : ''}# first, so that Longhorn begins with them
 kubectl apply --server-side --force-conflicts -f ${settings}
 ${applyWithRetryScript}
 without_replaced < ${upload.path} | ${productionSettings ? `${withRequests} | ` : ''}apply_long -f - >/dev/null
@@ -93,14 +101,14 @@ fi
 ${made.make}
 ${scriptFile('lib/modules/storage/longhorn/new-disks.sh', { folder: dataFolder })}
 ${waitFor}
-settled() { take_new_disks && longhorn_runs; }
-wait_for 600 Longhorn settled
+settled() { take_new_disks && ${runs}; }
+wait_for ${upgrade ? 1200 : 600} Longhorn settled
 wait_for 120 'the existing volumes to be updated' set_replica_timeouts${trimming(productionSettings, trim)}`,
     verify: `${state}
 ${waitFor}
 wait_for 120 Longhorn as_wanted
 echo 'Longhorn is running on every schedulable node'`,
-    deadlineSeconds: { act: 1020, verify: 150 },
+    deadlineSeconds: { act: upgrade ? 1920 : 1020, verify: 150 },
     estimateSeconds: 120,
   });
 }
@@ -112,7 +120,7 @@ const steps: Steps<'storage', 'longhorn'> = (target, storage) => {
   const names = new Set(target.plan.hosts.flatMap(({ name }, index) => (holders.includes(hostId(index)) ? name : [])));
   const hosts = target.nodes.filter(({ name }) => names.has(name)).flatMap((host) => hostSteps(target, host));
   const failover = failoverSteps(target);
-  const installed = longhorn(target, storage, [
+  const installed = longhornStep(target, storage, [
     ...after('cluster-ready', 'network-ready'),
     ...[...hosts, ...failover].map(({ id }) => id),
   ]);

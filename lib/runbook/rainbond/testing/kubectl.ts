@@ -45,7 +45,9 @@ export async function apiForKubectl(): Promise<FakeApi> {
       '/apis/longhorn.io/v1beta2',
       group(
         'longhorn.io/v1beta2',
-        ['Node', 'Replica', 'Volume', 'Setting', 'Orphan'].map((kind) => resource(`${kind.toLowerCase()}s`, kind)),
+        ['Node', 'Replica', 'Volume', 'Setting', 'Orphan', 'EngineImage', 'InstanceManager'].map((kind) =>
+          resource(`${kind.toLowerCase()}s`, kind),
+        ),
       ),
     )
     .answer(
