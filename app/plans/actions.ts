@@ -12,8 +12,8 @@ import { textLimits } from '@/lib/plan/document/read-yaml';
 import { columnKinds } from '@/lib/plan/import/columns';
 import { importAny } from '@/lib/plan/import/import-any';
 import { withCredentials } from '@/lib/plan/import/secret-list';
-import { newPlan, planTemplates } from '@/lib/plan/new-plan';
-import { planAnswersSchema, withAnswers } from '@/lib/plan/plan-answers';
+import { importedWithRainbond } from '@/lib/plan/import/with-rainbond';
+import { planRequestSchema, requestedPlan } from '@/lib/plan/plan-request';
 import { bindImportedCredentials } from '@/lib/store/credentials';
 import { createPlan, deletePlan, getPlan, PlanStoreError } from '@/lib/store/plans';
 import { deleteImportedCredentials, importChoiceSchema, storeImportedCredentials } from '@/lib/store/seal-imported';
@@ -26,13 +26,17 @@ const refreshBar = () => revalidatePath('/', 'layout');
 
 export const createPlanFromTemplate = action(
   'plan:write',
-  z.object({ name: z.string(), template: z.enum(planTemplates), answers: planAnswersSchema.optional() }),
-  async ({ name, template, answers }, user): Promise<{ planId: string }> => {
-    const plan = newPlan(name, template);
-    const document = answers ? withAnswers(plan, answers) : plan;
+  planRequestSchema,
+  async (request, user): Promise<{ planId: string }> => {
+    const { name, template, rainbond } = request;
+    const document = requestedPlan(request);
     await checkPlan(user, document);
     const { planId } = await createPlan({ document, userId: user.id });
-    await audit(user, 'plan.create', `plan:${planId}`, { name, template });
+    await audit(user, 'plan.create', `plan:${planId}`, {
+      name,
+      template,
+      ...(rainbond && { rainbond: document.rainbond.kind }),
+    });
     refreshBar();
     return { planId };
   },
@@ -40,7 +44,7 @@ export const createPlanFromTemplate = action(
 
 /**
  * Imports a plan from any supported format. The server parses the text again, so the client's preview determines only
- * the name, the column mapping and the handling of each secret.
+ * the name, the column mapping, whether to add Rainbond, and the handling of each secret.
  */
 export const importPlan = action(
   'plan:write',
@@ -49,8 +53,15 @@ export const importPlan = action(
     name: z.string().min(1).max(100),
     choices: z.array(importChoiceSchema).max(textLimits.items),
     columns: z.record(z.string().max(255), z.enum(columnKinds)).optional(),
+    rainbond: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'Adds Rainbond and the roles and services that it needs. Slipway plans and ROI files are unchanged',
+      }),
   }),
-  async ({ filename, name, choices, columns, ...source }, user) => {
+  async ({ filename, name, choices, columns, rainbond, ...source }, user) => {
     const { text, encoding, workbook } = await importSourceOf(source);
     const { format, imported } = importAny(text, filename, encoding, undefined, { columns, workbook });
     if (!imported) throw new ActionFailure('invalid-input', undefined, { text: 'import-unreadable' });
@@ -59,11 +70,12 @@ export const importPlan = action(
     }
     const seals = choices.some(({ use }) => use === 'make');
     if (seals && !allowed(user, 'credential:write')) throw new ActionFailure('forbidden');
-    checkPlanTexts({ ...imported.plan, name });
+    const plan = rainbond ? importedWithRainbond(imported.plan, format) : imported.plan;
+    checkPlanTexts({ ...plan, name });
     const result = await storeImportedCredentials(imported.secrets, choices);
     if ('problem' in result) throw credentialFailure(result);
     try {
-      const document = { ...withCredentials(imported.plan, result.sealed), name };
+      const document = { ...withCredentials(plan, result.sealed), name };
       const destinations = destinationsOf(document);
       const made = result.made.map(({ id }) => id);
       await bindImportedCredentials(made, destinations);

@@ -21,6 +21,7 @@ test('--column overrides a detected column type without printing passwords or un
     '备用=address',
   ]);
   expect(JSON.parse(chosen.stdout).plan.hosts).toMatchObject([{ address: '10.1.0.1', internalAddress: '' }]);
+  expect(JSON.parse(chosen.stdout).plan.rainbond.kind).toBe('none');
   expect(JSON.stringify([guessed, chosen])).not.toContain('Pw-');
   expect(slipway(folder, ['plan', 'import', 'a.csv', '--column', '2=ip'])).toMatchObject({
     code: 2,
@@ -43,4 +44,17 @@ test('--sheet reads a hidden sheet of a workbook with a large picture', async ()
   const { stdout, stderr } = slipway(folder, ['plan', 'import', 'a.xlsx', '--sheet', 'test']);
   expect(stderr).toContain('Sheet: test. Available with --sheet: prod, test');
   expect(stdout).toContain('address: 10.1.0.1');
+});
+
+test('--rainbond adds Rainbond, and lists the added roles and the missing addresses', () => {
+  const { stdout, stderr } = slipway(path.resolve('lib/plan/import/samples'), [
+    'plan',
+    'import',
+    'hosts.csv',
+    '--rainbond',
+    '--json',
+  ]);
+  expect(JSON.parse(stdout).plan).toMatchObject({ rainbond: { kind: '6.x' }, storage: { kind: 'longhorn' } });
+  expect(stderr).toContain('Added to w-1: control-plane, etcd');
+  expect(stderr).toContain('Set entry.application.address to');
 });

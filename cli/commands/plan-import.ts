@@ -1,9 +1,12 @@
 import { writeFile } from 'node:fs/promises';
+import { roleChanges } from '@/lib/plan/assign/complete-roles';
 import { planToYaml } from '@/lib/plan/document/plan-yaml';
 import { textLimits } from '@/lib/plan/document/text-limits';
 import { type ColumnChoices, columnKinds } from '@/lib/plan/import/columns';
 import { importAny } from '@/lib/plan/import/import-any';
 import { readSource } from '@/lib/plan/import/read-source';
+import { describesRainbond, importedWithRainbond } from '@/lib/plan/import/with-rainbond';
+import type { Plan } from '@/lib/plan/schema';
 import { type Command, type CommandContext, exitCodes, reasonOf, UnreadableError } from '../command';
 import { readBytes, unreadable } from '../read-files';
 
@@ -15,6 +18,7 @@ const command: Command = {
     out: { type: 'string' },
     column: { type: 'string', multiple: true },
     sheet: { type: 'string' },
+    rainbond: { type: 'boolean' },
   },
   async run(context, [file = ''], options) {
     const choices = choicesOf(context, Array.isArray(options.column) ? options.column : []);
@@ -35,7 +39,10 @@ const command: Command = {
       context.tell(context.translate('cli.import.columns', { list }));
     }
     if (imported === null) throw unreadable(context, file, errors);
-    const { plan, notCarriedOver, secrets } = imported;
+    const { notCarriedOver, secrets } = imported;
+    const plan = options.rainbond ? importedWithRainbond(imported.plan, format) : imported.plan;
+    if (options.rainbond && describesRainbond(format)) context.tell(context.translate('cli.import.ownRainbond'));
+    else if (options.rainbond) tellAdditions(context, imported.plan, plan);
     // Never print secret values: they would end up in terminals and logs.
     const held = secrets.filter(({ kind }) => kind !== 'named');
     const named = held.map(({ name, kind, paths, value }) => ({
@@ -84,6 +91,16 @@ const command: Command = {
   },
 };
 export default command;
+
+/** Lists the roles that `--rainbond` changed, and the addresses that the user has to fill in. */
+function tellAdditions({ tell, translate }: CommandContext, given: Plan, plan: Plan): void {
+  for (const { host, ...change } of roleChanges(given, plan))
+    for (const [kind, roles] of Object.entries(change))
+      if (roles.length > 0) tell(translate(`plans.roleChanges.${kind}`, { host, roles: roles.join(', ') }));
+  for (const [slot, entry] of Object.entries(plan.entry))
+    if ('address' in entry && entry.address === '')
+      tell(translate('cli.import.address', { path: `entry.${slot}.address` }));
+}
 
 /** Parses `--column` values, which identify a column by number (`3=address`) or title (`Remarks=ignore`). */
 function choicesOf(context: CommandContext, given: string[]): ColumnChoices {

@@ -4,13 +4,16 @@ import Checkbox from '@mui/material/Checkbox';
 import { styled } from '@mui/material/styles';
 import { useTranslations } from 'next-intl';
 import { useState } from 'react';
+import { RoleChanges } from '@/components/plans/role-changes';
 import { FramedList } from '@/components/ui/framed-list';
 import { Mono } from '@/components/ui/mono';
 import { Notice } from '@/components/ui/notice';
 import { useNameList } from '@/components/ui/use-name-list';
 import { inheritedSshSettings } from '@/lib/plan/edits/hops';
+import { addFileHosts } from '@/lib/plan/hosts/add-hosts';
 import type { FileHosts } from '@/lib/plan/import/hosts-of-text';
 import { useEditor, usePlan } from './editor-context';
+import { useFitToHosts } from './use-fit-to-hosts';
 
 const List = styled(FramedList)({
   maxHeight: 220,
@@ -31,13 +34,14 @@ export function FileHostsPreview({ file, onDone }: { file: FileHosts; onDone: ()
   const guesses = useTranslations('plan.import.guesses');
   const plan = usePlan();
   const { edit } = useEditor();
+  const fit = useFitToHosts();
   const [left, setLeft] = useState<ReadonlySet<number>>(file.jumpHosts);
   const [present, setPresent] = useState<string[]>([]);
   const chosen = file.hosts.filter((_host, index) => !left.has(index));
-  const add = async () => {
-    const { addFileHosts } = await import('@/lib/plan/import/hosts-of-text');
-    const result = addFileHosts(plan, chosen, inheritedSshSettings(plan.hosts).credential);
-    edit(() => result.plan);
+  const result = addFileHosts(plan, chosen, inheritedSshSettings(plan.hosts).credential);
+  const fitted = fit(plan, result.plan);
+  const add = () => {
+    edit(() => fitted);
     if (result.present.length > 0) setPresent(result.present);
     else onDone();
   };
@@ -67,6 +71,7 @@ export function FileHostsPreview({ file, onDone }: { file: FileHosts; onDone: ()
           </li>
         ))}
       </List>
+      <RoleChanges given={result.plan} completed={fitted} />
       {file.secrets.length > 0 && (
         <div style={{ marginTop: 8 }}>
           <Notice tone="note" title={t('credentialsNeeded', { count: file.secrets.length })}>
@@ -121,7 +126,7 @@ export function FileHostsPreview({ file, onDone }: { file: FileHosts; onDone: ()
           </Notice>
         </div>
       ) : (
-        <Button variant="contained" disabled={chosen.length === 0} onClick={() => void add()} sx={{ mt: 1 }}>
+        <Button variant="contained" disabled={chosen.length === 0} onClick={add} sx={{ mt: 1 }}>
           {t('add', { count: chosen.length })}
         </Button>
       )}

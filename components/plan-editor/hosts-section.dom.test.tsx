@@ -27,6 +27,7 @@ test('assigns roles to six pasted hosts with an explanation, as one undo step, a
   const creating = within(screen.getByRole('dialog', { name: 'New plan' }));
   expect(creating.queryAllByRole('radio')).toEqual([]);
   await fill(creating.getByLabelText('Cluster name'), 'pasted');
+  await user.click(screen.getByLabelText('Kubernetes only'));
   await user.click(button('Create plan'));
   const editor = openEditor(await list.created());
   await pasteHosts('10.77.0.[11-16]');

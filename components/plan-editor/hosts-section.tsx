@@ -77,8 +77,8 @@ export function HostsSection() {
         <PasteHosts
           onScan={() => setScanning(true)}
           onDone={() => {
-            // `plan` doesn't include the new hosts yet.
-            if (plan.hosts.length === 0) setOffer('always');
+            // `plan` doesn't include the new hosts yet. A Rainbond plan assigns their roles itself.
+            if (plan.hosts.length === 0 && plan.rainbond.kind === 'none') setOffer('always');
             setPasting(false);
           }}
         />

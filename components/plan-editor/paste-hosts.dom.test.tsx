@@ -2,6 +2,7 @@ import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { button, chooseFile, fill, user } from '@/components/ui/testing/dom';
 import { newPlan } from '@/lib/plan/new-plan';
+import { requestedPlan } from '@/lib/plan/plan-request';
 import { buildPlan } from '@/lib/plan/testing/build-plan';
 import { field, openEditor, pasteHosts } from './testing';
 
@@ -62,4 +63,15 @@ test('a column of pasted hosts can be corrected', async () => {
   expect(await screen.findByText('root@203.0.113.1')).toBeVisible();
   await user.selectOptions(screen.getByRole('combobox', { name: 'Column 3: Back' }), 'address');
   expect(await screen.findByText('root@10.4.0.1')).toBeVisible();
+});
+
+test('a Rainbond plan completes a pasted table’s roles, and previews the changes', async () => {
+  const editor = openEditor(requestedPlan({ name: 'pasted', template: 'empty', rainbond: true }));
+  await fill(
+    screen.getByLabelText('Paste hosts'),
+    'name,ip,role\na,10.0.0.1,master\nb,10.0.0.2,worker\nc,10.0.0.3,worker',
+  );
+  expect(await screen.findByText(/^Added to b: control plane, etcd/)).toBeVisible();
+  await user.click(screen.getByText('Add 3 hosts'));
+  for (const host of (await editor.saved()).hosts) expect(host.roles).toContain('mysql');
 });

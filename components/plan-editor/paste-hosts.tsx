@@ -25,6 +25,7 @@ import type { TableOptions } from '@/lib/plan/import/import-any';
 import { roles } from '@/lib/plan/schema';
 import { useEditor, usePlan } from './editor-context';
 import { FileHostsPreview } from './file-hosts-preview';
+import { useFitToHosts } from './use-fit-to-hosts';
 
 const Frame = styled('div')({
   borderRadius: 8,
@@ -51,6 +52,7 @@ export function PasteHosts({ onDone, onScan }: { onDone: () => void; onScan: () 
   const lines = useTranslations('plan.hostLines');
   const plan = usePlan();
   const { edit } = useEditor();
+  const fit = useFitToHosts();
   const [text, setText] = useState('');
   const [filename, setFilename] = useState('');
   /** The file's encoding, if it had to be guessed. */
@@ -96,9 +98,10 @@ export function PasteHosts({ onDone, onScan }: { onDone: () => void; onScan: () 
   const add = () => {
     // New hosts default to the SSH login that the existing hosts share.
     const ssh = inheritedSshSettings(plan.hosts);
-    const fresh = plan.hosts.length === 0 && parsed.hosts.length <= 3 ? [...roles] : [];
+    const fresh =
+      plan.rainbond.kind === 'none' && plan.hosts.length === 0 && parsed.hosts.length <= 3 ? [...roles] : [];
     const result = addHosts(plan, parsed.hosts, { roles: fresh, ssh });
-    edit(() => result.plan);
+    edit(() => fit(plan, result.plan));
     setLeft(result.duplicates);
     if (result.duplicates.length > 0) return;
     setText('');

@@ -18,6 +18,7 @@ import { addHosts } from '@/lib/plan/hosts/add-hosts';
 import { parseHostLines } from '@/lib/plan/hosts/parse-host-lines';
 import { useEditor, usePlan } from './editor-context';
 import { MutedText } from './editor-layout';
+import { useFitToHosts } from './use-fit-to-hosts';
 import { useHostScan } from './use-host-scan';
 
 const List = styled('ul')({
@@ -51,6 +52,7 @@ function ScanForm({ onClose, onAdded }: Omit<ScanHostsProps, 'open'>) {
   const ui = useTranslations('ui');
   const plan = usePlan();
   const { edit, scanHostsUrl } = useEditor();
+  const fit = useFitToHosts();
   const { scan, start, cancel } = useHostScan(scanHostsUrl);
   const [range, setRange] = useState('');
   const [port, setPort] = useState('22');
@@ -65,7 +67,9 @@ function ScanForm({ onClose, onAdded }: Omit<ScanHostsProps, 'open'>) {
   const add = () => {
     const text = chosen.map((each) => `${each.address}:${each.port}`).join('\n');
     const taken = plan.hosts.filter((host) => host.address !== '').map((host) => host.name);
-    edit((now) => addHosts(now, parseHostLines(text, taken).hosts, { ssh: inheritedSshSettings(now.hosts) }).plan);
+    edit((now) =>
+      fit(now, addHosts(now, parseHostLines(text, taken).hosts, { ssh: inheritedSshSettings(now.hosts) }).plan),
+    );
     onAdded();
     onClose();
   };

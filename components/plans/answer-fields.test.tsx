@@ -10,6 +10,7 @@ test.each(languages)('shows the host requirements and marks invalid fields (%s)'
   const value = planAnswersSchema.parse({ hosts: ['10.0.0.11', '10.0.0.999', ''], api: '10.0.0.11' });
   const html = await htmlOf(
     <TemplateInputFields
+      plan={plan}
       value={value}
       problems={answerProblems(withAnswers(plan, value))}
       credentials={[]}

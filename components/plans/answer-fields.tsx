@@ -7,14 +7,18 @@ import { State } from '@/components/ui/state';
 import type { Finding } from '@/lib/plan/finding';
 import { minimumHost } from '@/lib/plan/hosts/host-needs';
 import { networkKinds, type PlanAnswers } from '@/lib/plan/plan-answers';
+import type { Plan } from '@/lib/plan/schema';
 import type { CredentialView } from '@/lib/store/credentials';
 import type { ClusterActions } from './cluster-start';
 import { CredentialChoice } from './credential-choice';
+import { hostLabel } from './host-label';
 
 const Row = styled('div')({ display: 'grid', gap: 12 });
 const Hint = styled('p')({ margin: 0, fontSize: 12, lineHeight: '18px', color: 'var(--ink3)' });
 
 type AnswerFieldsProps = {
+  /** The template, before the answers are applied. */
+  plan: Plan;
   value: PlanAnswers;
   /** Validation errors by plan path; empty before the first submit. */
   problems: ReadonlyMap<string, Finding>;
@@ -24,12 +28,25 @@ type AnswerFieldsProps = {
   onChange: (value: PlanAnswers) => void;
 };
 
-/** Form fields for the full platform template: hosts, SSH login and entry point addresses. */
-export function TemplateInputFields({ value, problems, credentials, createCredential, onChange }: AnswerFieldsProps) {
+/** Form fields for a Rainbond template: hosts, SSH login and entry point addresses. */
+export function TemplateInputFields({
+  plan,
+  value,
+  problems,
+  credentials,
+  createCredential,
+  onChange,
+}: AnswerFieldsProps) {
   const t = useTranslations('plans.answers');
   const said = useTranslations('findings');
   const hosts = useTranslations('editor.hosts');
+  const plans = useTranslations('plans');
   const { ssh } = value;
+  const addresses = plan.hosts.map((_host, index) => value.hosts[index] ?? '');
+  const labels = plan.hosts.map((host, index) => {
+    const roles = hostLabel(host);
+    return t(roles === 'allRoles' ? 'host' : 'hostWithRoles', { number: index + 1, roles: plans(roles) });
+  });
   const cloud = value.network === 'cloud';
   const withSsh = (change: Partial<PlanAnswers['ssh']>) => onChange({ ...value, ssh: { ...ssh, ...change } });
   const text = (label: string, path: string, found: string, example: string, change: (next: string) => void) => {
@@ -48,11 +65,11 @@ export function TemplateInputFields({ value, problems, credentials, createCreden
   };
   return (
     <>
-      <p style={{ margin: 0, color: 'var(--ink2)' }}>{t('uses', minimumHost)}</p>
-      <Row style={{ gridTemplateColumns: `repeat(${value.hosts.length}, 1fr)` }}>
-        {value.hosts.map((address, index) =>
-          text(t('host', { number: index + 1 }), `hosts.${index}.address`, address, `10.0.0.${11 + index}`, (next) =>
-            onChange({ ...value, hosts: value.hosts.with(index, next) }),
+      <p style={{ margin: 0, color: 'var(--ink2)' }}>{t(addresses.length > 1 ? 'uses' : 'usesOne', minimumHost)}</p>
+      <Row style={{ gridTemplateColumns: `repeat(${Math.min(addresses.length, 3)}, 1fr)` }}>
+        {addresses.map((address, index) =>
+          text(labels[index] ?? '', `hosts.${index}.address`, address, `10.0.0.${11 + index}`, (next) =>
+            onChange({ ...value, hosts: addresses.with(index, next) }),
           ),
         )}
       </Row>
@@ -67,27 +84,32 @@ export function TemplateInputFields({ value, problems, credentials, createCreden
           onChange={(credential) => withSsh({ credential })}
         />
       </Row>
-      <OptionList<PlanAnswers['network']>
-        label={t('network')}
-        value={value.network}
-        onChange={(network) => onChange({ ...value, network })}
-        choices={networkKinds.map((kind) => ({
-          value: kind,
-          name: t(`networks.${kind}.name`),
-          text: t(`networks.${kind}.text`),
-        }))}
-      />
-      <Row style={{ gridTemplateColumns: cloud ? '1fr' : '1fr 1fr' }}>
-        {!cloud && text(t('api'), 'entry.api.address', value.api, '10.0.0.100', (api) => onChange({ ...value, api }))}
-        {text(
-          t(cloud ? 'balancer' : 'application'),
-          'entry.application.address',
-          value.application,
-          '10.0.0.101',
-          (application) => onChange({ ...value, application }),
-        )}
-      </Row>
-      <Hint>{t(cloud ? 'balancerPorts' : 'later')}</Hint>
+      {plan.entry.application.kind !== 'none' && (
+        <>
+          <OptionList<PlanAnswers['network']>
+            label={t('network')}
+            value={value.network}
+            onChange={(network) => onChange({ ...value, network })}
+            choices={networkKinds.map((kind) => ({
+              value: kind,
+              name: t(`networks.${kind}.name`),
+              text: t(`networks.${kind}.text`),
+            }))}
+          />
+          <Row style={{ gridTemplateColumns: cloud ? '1fr' : '1fr 1fr' }}>
+            {!cloud &&
+              text(t('api'), 'entry.api.address', value.api, '10.0.0.100', (api) => onChange({ ...value, api }))}
+            {text(
+              t(cloud ? 'balancer' : 'application'),
+              'entry.application.address',
+              value.application,
+              '10.0.0.101',
+              (application) => onChange({ ...value, application }),
+            )}
+          </Row>
+          <Hint>{t(cloud ? 'balancerPorts' : 'later')}</Hint>
+        </>
+      )}
       {text(t('domain'), 'rainbond.domainSuffix', value.domain, 'apps.example.com', (domain) =>
         onChange({ ...value, domain }),
       )}

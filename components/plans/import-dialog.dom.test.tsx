@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { type Appearance, chooseFile, fill, mount, unexpectedAction } from '@/components/ui/testing/dom';
+import { type Appearance, chooseFile, fill, mount, unexpectedAction, user } from '@/components/ui/testing/dom';
 import { ImportDialog } from './import-dialog';
 
 const openDialog = (appearance?: Appearance) =>
@@ -58,4 +58,12 @@ test.each([
   expect(await heading(words.guessed)).toBeVisible();
   await chooseFile('lib/plan/import/cases/spreadsheets/other-titles.csv');
   await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(words.columns));
+});
+
+test('a host list gets Rainbond unless Kubernetes only is selected', async () => {
+  openDialog();
+  await fill(screen.getByLabelText('File contents'), '10.0.0.[1-3]');
+  expect(await screen.findByText(/Longhorn .* MySQL on three hosts · Rainbond 6/)).toBeVisible();
+  await user.click(screen.getByLabelText('Kubernetes only'));
+  expect(screen.getByText(/without Rainbond$/)).toBeVisible();
 });

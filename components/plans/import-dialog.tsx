@@ -8,7 +8,9 @@ import type { ClusterActions } from '@/components/plans/cluster-start';
 import { ColumnSelectors } from '@/components/plans/column-selectors';
 import { defaultCredentialChoice, ImportCredentials } from '@/components/plans/import-credentials';
 import { Guesses, ImportedPlan, SkippedSettings } from '@/components/plans/import-preview';
+import { KubernetesOnlyField } from '@/components/plans/kubernetes-only-field';
 import type { PlansActions } from '@/components/plans/plan-row-data';
+import { RoleChanges } from '@/components/plans/role-changes';
 import { SheetSelector } from '@/components/plans/sheet-selector';
 import { DialogForm } from '@/components/ui/dialog-form';
 import { DocumentErrors } from '@/components/ui/document-errors';
@@ -26,6 +28,7 @@ import type { DocumentError } from '@/lib/plan/document/document-error';
 import { keptChoices } from '@/lib/plan/import/columns';
 import { importAny, type TableOptions } from '@/lib/plan/import/import-any';
 import type { ImportFormat } from '@/lib/plan/import/imported';
+import { describesRainbond, importedWithRainbond } from '@/lib/plan/import/with-rainbond';
 import { labelProblem } from '@/lib/plan/network/host-name';
 import type { CredentialView } from '@/lib/store/credentials';
 import type { ImportChoice } from '@/lib/store/seal-imported';
@@ -65,6 +68,7 @@ function ImportForm({ wanted, importPlan, createCredential, onClose, ...stored }
   /** The name entered by the user, or null to use the name from the file. */
   const [ownName, setOwnName] = useState<string | null>(null);
   const [choices, setChoices] = useState<Record<number, ImportChoice>>({});
+  const [kubernetesOnly, setKubernetesOnly] = useState(false);
   const [failure, setFailure] = useState<string | null>(null);
   const [credentials, setCredentials] = useState(stored.credentials);
   const [busy, start] = useTransition();
@@ -75,6 +79,11 @@ function ImportForm({ wanted, importPlan, createCredential, onClose, ...stored }
     [read],
   );
   const imported = result?.imported ?? null;
+  const format = result?.format ?? null;
+  const plan = useMemo(
+    () => imported && (kubernetesOnly ? imported.plan : importedWithRainbond(imported.plan, format)),
+    [imported, format, kubernetesOnly],
+  );
   const secrets = imported?.secrets ?? [];
   const chosen = secrets.map(
     (secret, index) => choices[index] ?? defaultCredentialChoice(secret, credentials, imported?.plan),
@@ -103,6 +112,7 @@ function ImportForm({ wanted, importPlan, createCredential, onClose, ...stored }
         name,
         choices: chosen,
         columns: source.columns,
+        rainbond: !kubernetesOnly,
       }).catch(offline);
       if (answer.ok) router.push(`/plans/${answer.data.planId}`);
       else setFailure(errorText(answer.error));
@@ -131,8 +141,8 @@ function ImportForm({ wanted, importPlan, createCredential, onClose, ...stored }
       {result?.columns && (
         <ColumnSelectors columns={result.columns} onChange={(columns) => change({ ...source, columns })} />
       )}
-      {errors.length > 0 && <DocumentErrors format={unreadable ? null : (result?.format ?? null)} errors={errors} />}
-      {imported && result?.format && (
+      {errors.length > 0 && <DocumentErrors format={unreadable ? null : format} errors={errors} />}
+      {imported && plan && format && (
         <>
           <InputField
             label={create('name')}
@@ -141,7 +151,9 @@ function ImportForm({ wanted, importPlan, createCredential, onClose, ...stored }
             error={wrongName}
             onChange={setOwnName}
           />
-          <ImportedPlan plan={imported.plan} format={formats(result.format)} />
+          {!describesRainbond(format) && <KubernetesOnlyField checked={kubernetesOnly} onChange={setKubernetesOnly} />}
+          <ImportedPlan plan={plan} format={formats(format)} />
+          <RoleChanges given={imported.plan} completed={plan} />
           <Guesses entries={imported.guesses} />
           <SkippedSettings entries={imported.notCarriedOver} />
           <ImportCredentials

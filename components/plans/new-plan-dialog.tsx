@@ -4,7 +4,7 @@ import Dialog from '@mui/material/Dialog';
 import TextField from '@mui/material/TextField';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'next-intl';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { Controller, useForm, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { OptionList } from '@/components/plan-editor/option-list';
@@ -15,21 +15,23 @@ import { useErrorText } from '@/components/ui/use-error-text';
 import { offline } from '@/lib/auth/action-failure';
 import type { Finding } from '@/lib/plan/finding';
 import { labelProblem } from '@/lib/plan/network/host-name';
-import { newPlan, type PlanTemplate, planTemplates } from '@/lib/plan/new-plan';
+import { type HostLayout, hostLayouts } from '@/lib/plan/new-plan';
 import { answerProblems, planAnswersSchema, withAnswers } from '@/lib/plan/plan-answers';
+import { requestedPlan } from '@/lib/plan/plan-request';
 import type { CredentialView } from '@/lib/store/credentials';
 import { TemplateInputFields } from './answer-fields';
 import type { ClusterActions } from './cluster-start';
+import { KubernetesOnlyField } from './kubernetes-only-field';
 import type { PlansActions } from './plan-row-data';
 
 const formSchema = z.object({
   name: z.string().refine((name) => labelProblem(name) === null),
-  template: z.enum(planTemplates),
+  template: z.enum(hostLayouts),
 });
 type Form = z.infer<typeof formSchema>;
 
 /** `pasting`: the user will paste hosts next, so the dialog offers no templates. */
-export type NewPlanStart = { template: PlanTemplate; pasting?: boolean };
+export type NewPlanStart = { template: HostLayout; pasting?: boolean; kubernetesOnly?: boolean };
 
 type NewPlanDialogProps = {
   open: boolean;
@@ -50,9 +52,7 @@ export function NewPlanDialog({ open, ...form }: NewPlanDialogProps) {
   );
 }
 
-/** The full platform template, for which the dialog also asks for hosts. */
-const whole: PlanTemplate = 'rainbond-three-hosts';
-const unanswered = planAnswersSchema.parse({ hosts: ['', '', ''] });
+const unanswered = planAnswersSchema.parse({});
 const nothing: ReadonlyMap<string, Finding> = new Map();
 
 type NewPlanFormProps = Omit<NewPlanDialogProps, 'open'>;
@@ -68,16 +68,22 @@ function NewPlanForm({ start, create, credentials, createCredential, onClose }: 
   });
   const [answers, setAnswers] = useState(unanswered);
   const [problems, setProblems] = useState(nothing);
-  const submit = handleSubmit(async (form) => {
-    const asks = form.template === whole && !start.pasting;
-    const found = asks ? answerProblems(withAnswers(newPlan(form.name, whole), answers)) : nothing;
+  const [kubernetesOnly, setKubernetesOnly] = useState(start.kubernetesOnly ?? false);
+  const template = useWatch({ control, name: 'template' });
+  const choice = useMemo(
+    () => ({ template, rainbond: !kubernetesOnly, exampleRacks: false }),
+    [template, kubernetesOnly],
+  );
+  const plan = useMemo(() => requestedPlan({ name: '', ...choice }), [choice]);
+  const asks = !kubernetesOnly && plan.hosts.length > 0;
+  const submit = handleSubmit(async ({ name }) => {
+    const found = asks ? answerProblems(withAnswers(plan, answers)) : nothing;
     setProblems(found);
     if (found.size > 0) return;
-    const answer = await create(asks ? { ...form, answers } : form).catch(offline);
+    const answer = await create({ name, ...choice, ...(asks && { answers }) }).catch(offline);
     if (answer.ok) router.push(`/plans/${answer.data.planId}${asks ? '/install' : ''}`);
     else setFailure(errorText(answer.error));
   });
-  const template = useWatch({ control, name: 'template' });
   const wrong = formState.errors.name !== undefined;
   return (
     <DialogForm
@@ -102,6 +108,7 @@ function NewPlanForm({ start, create, credentials, createCredential, onClose }: 
           />
         )}
       </Field>
+      <KubernetesOnlyField checked={kubernetesOnly} onChange={setKubernetesOnly} />
       {start.pasting ? (
         <p style={{ margin: 0, color: 'var(--ink2)' }}>{t('create.pasteNext')}</p>
       ) : (
@@ -109,21 +116,22 @@ function NewPlanForm({ start, create, credentials, createCredential, onClose }: 
           control={control}
           name="template"
           render={({ field }) => (
-            <OptionList<PlanTemplate>
+            <OptionList<HostLayout>
               label={t('create.template')}
               value={field.value}
               onChange={field.onChange}
-              choices={planTemplates.map((each) => ({
+              choices={hostLayouts.map((each) => ({
                 value: each,
-                name: t(`templates.${each}.name`),
+                name: t(`templates.${each}.${kubernetesOnly ? 'kubernetes' : 'name'}`),
                 text: t(`templates.${each}.text`),
               }))}
             />
           )}
         />
       )}
-      {template === whole && !start.pasting && (
+      {asks && (
         <TemplateInputFields
+          plan={plan}
           value={answers}
           problems={problems}
           credentials={credentials}

@@ -49,16 +49,19 @@ export function NoPlans({ onUse, onImport, onExisting, canRecover }: NoPlansProp
           <p style={{ margin: '4px 0 0', fontSize: 14, lineHeight: '22px', color: 'var(--ink2)' }}>{t('empty.text')}</p>
         </div>
         <Cards>
-          {(['rainbond-three-hosts', 'three-hosts', 'six-hosts'] as const).map((template, index) => (
+          {(['three-hosts', 'six-hosts', 'nine-hosts'] as const).map((template, index) => (
             <TemplateCard key={template} template={template} first={index === 0} onUse={() => onUse({ template })} />
           ))}
         </Cards>
         <ImportRow onImport={onImport} onExisting={onExisting} />
-        <p style={{ margin: 0, textAlign: 'center', fontSize: 12, color: 'var(--ink2)' }}>
+        <p style={{ margin: 0, textAlign: 'center', color: 'var(--ink2)' }}>
           {t.rich('empty.or', {
             empty: (text) => <Start onClick={() => onUse({ template: 'empty' })}>{text}</Start>,
             paste: (text) => <Start onClick={() => onUse({ template: 'empty', pasting: true })}>{text}</Start>,
             one: (text) => <Start onClick={() => onUse({ template: 'one-host' })}>{text}</Start>,
+            kubernetes: (text) => (
+              <Start onClick={() => onUse({ template: 'three-hosts', kubernetesOnly: true })}>{text}</Start>
+            ),
           })}
           {canRecover && (
             <>

@@ -1,7 +1,6 @@
 import type { ActionResult } from '@/lib/auth/action';
 import type { ColumnChoices } from '@/lib/plan/import/columns';
-import type { PlanTemplate } from '@/lib/plan/new-plan';
-import type { PlanAnswers } from '@/lib/plan/plan-answers';
+import type { PlanRequest } from '@/lib/plan/plan-request';
 import type { Plan } from '@/lib/plan/schema';
 import type { ImportChoice } from '@/lib/store/seal-imported';
 import type { StoredReport } from '@/lib/watch/reports';
@@ -28,11 +27,7 @@ export type PlanRowData = {
 };
 
 export type PlansActions = {
-  create: (input: {
-    name: string;
-    template: PlanTemplate;
-    answers?: PlanAnswers;
-  }) => Promise<ActionResult<{ planId: string }>>;
+  create: (input: PlanRequest) => Promise<ActionResult<{ planId: string }>>;
   /** Sends the raw text. The server parses it again and doesn't rely on the browser's preview. */
   importPlan: (input: {
     text: string;
@@ -40,6 +35,7 @@ export type PlansActions = {
     name: string;
     choices: ImportChoice[];
     columns?: ColumnChoices;
+    rainbond: boolean;
   }) => Promise<ActionResult<{ planId: string }>>;
   duplicate: (input: { planId: string }) => Promise<ActionResult<{ planId: string }>>;
   remove: (input: { planId: string; typedName: string }) => Promise<ActionResult<null>>;

@@ -16,7 +16,7 @@ import { useNameList } from '@/components/ui/use-name-list';
 import { useRefresh } from '@/components/ui/use-refresh';
 import type { BackupState } from '@/lib/backups/backup-state';
 import type { ImportFormat } from '@/lib/plan/import/imported';
-import { planTemplates } from '@/lib/plan/new-plan';
+import { hostLayouts } from '@/lib/plan/new-plan';
 import type { CredentialView } from '@/lib/store/credentials';
 import type { ClusterActions } from './cluster-start';
 import { ExistingClusterDialog } from './existing-cluster-dialog';
@@ -89,7 +89,7 @@ export function PlansPage({
     <>
       <NewPlanDialog
         open={creating !== null}
-        start={creating ?? { template: planTemplates[0] }}
+        start={creating ?? { template: hostLayouts[0] }}
         create={actions.create}
         credentials={credentials}
         createCredential={canUseCluster ? cluster.createCredential : null}
@@ -153,7 +153,7 @@ export function PlansPage({
             )}
             <Button onClick={() => setImporting('any')}>{t('import')}</Button>
             {canUseCluster && <Button onClick={() => setExisting(true)}>{t('newExisting')}</Button>}
-            <Button variant="contained" onClick={() => setCreating({ template: planTemplates[0] })}>
+            <Button variant="contained" onClick={() => setCreating({ template: hostLayouts[0] })}>
               <Icon name="plus" size={14} />
               {t('new')}
             </Button>

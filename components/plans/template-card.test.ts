@@ -4,7 +4,7 @@ import { newPlan, type PlanTemplate } from '@/lib/plan/new-plan';
 
 const linesOf = (template: PlanTemplate) => templateLines(newPlan('x', template, () => 0));
 
-test('the three-host template reports host fault tolerance but not rack tolerance', () => {
+test('the three-host template tolerates one host failure but not two', () => {
   expect(linesOf('three-hosts')).toEqual([
     { state: 'passed', key: 'tolerates', values: { count: 1 } },
     { state: 'failed', key: 'quorum', values: { over: 2, quorum: 2, members: 3 } },
@@ -15,29 +15,20 @@ test('the three-host Rainbond template also tolerates one host failure', () => {
   expect(linesOf('rainbond-three-hosts')).toEqual(linesOf('three-hosts'));
 });
 
-test('the six-host template tolerates the loss of any host, any rack and most host pairs', () => {
+test('the six-host template tolerates the loss of any host and most host pairs', () => {
   expect(linesOf('six-hosts')).toEqual([
-    { state: 'passed', key: 'toleratesRack', values: { count: 1 } },
+    { state: 'passed', key: 'tolerates', values: { count: 1 } },
     { state: 'degraded', key: 'pairs', values: { survived: 12, of: 15 } },
   ]);
 });
 
 test('the nine-host template tolerates the loss of any two hosts except two etcd members', () => {
   expect(linesOf('nine-hosts')).toEqual([
-    { state: 'passed', key: 'toleratesRack', values: { count: 1 } },
+    { state: 'passed', key: 'tolerates', values: { count: 1 } },
     { state: 'degraded', key: 'pairs', values: { survived: 33, of: 36 } },
   ]);
 });
 
 test('the single-host template has no fault tolerance', () => {
   expect(linesOf('one-host')).toEqual([{ state: 'failed', key: 'tolerates', values: { count: 0 } }]);
-});
-
-test('does not report rack fault tolerance if losing a rack causes an outage', () => {
-  const plan = newPlan('x', 'six-hosts', () => 0);
-  const moved = {
-    ...plan,
-    hosts: plan.hosts.map((host) => ({ ...host, failureDomain: host.name === 'node-2' ? 'A' : host.failureDomain })),
-  };
-  expect(templateLines(moved)[0]).toMatchObject({ key: 'tolerates', values: { count: 1 } });
 });

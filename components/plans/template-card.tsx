@@ -10,8 +10,10 @@ import { headlineOf } from '@/lib/plan/availability/headline';
 import { modelOf } from '@/lib/plan/availability/model';
 import { analyzeFaultTolerance } from '@/lib/plan/availability/survives';
 import { toleranceOf } from '@/lib/plan/availability/tolerance';
-import { newPlan, type PlanTemplate } from '@/lib/plan/new-plan';
-import type { Plan, PlanHost } from '@/lib/plan/schema';
+import type { HostLayout } from '@/lib/plan/new-plan';
+import { requestedPlan } from '@/lib/plan/plan-request';
+import type { Plan } from '@/lib/plan/schema';
+import { hostLabel } from './host-label';
 
 const Card = styled('section')({
   display: 'flex',
@@ -44,18 +46,20 @@ const Card = styled('section')({
   },
 });
 
-type TemplateCardProps = { template: Exclude<PlanTemplate, 'empty'>; first: boolean; onUse: () => void };
+type TemplateCardProps = { template: Exclude<HostLayout, 'one-host' | 'empty'>; first: boolean; onUse: () => void };
 
-/** A plan template with its fault tolerance, computed from the plan that it creates. */
+/** A Rainbond template with its fault tolerance, computed from the plan that it creates. */
 export function TemplateCard({ template, first, onUse }: TemplateCardProps) {
   const t = useTranslations('plans');
-  // The virtual router ID doesn't matter for the thumbnail.
-  const plan = useMemo(() => newPlan('template', template, () => 0), [template]);
+  const plan = useMemo(
+    () => requestedPlan({ name: 'template', template, rainbond: true, exampleRacks: false }),
+    [template],
+  );
   const lines = useMemo(() => templateLines(plan), [plan]);
   return (
     <Card aria-label={t(`templates.${template}.name`)}>
       <div className="picture">
-        <TopologyThumb plan={plan} width={336} height={136} inside={plan.hosts.map((host) => t(labelOf(host)))} />
+        <TopologyThumb plan={plan} width={336} height={136} inside={plan.hosts.map((host) => t(hostLabel(host)))} />
       </div>
       <div className="body">
         <h2>{t(`templates.${template}.name`)}</h2>
@@ -86,30 +90,21 @@ export function TemplateCard({ template, first, onUse }: TemplateCardProps) {
   );
 }
 
-function labelOf({ roles }: PlanHost): 'allRoles' | 'controlPlane' | 'etcd' | 'workerGateway' {
-  if (roles.length >= 5) return 'allRoles';
-  if (roles.includes('control-plane')) return 'controlPlane';
-  return roles.includes('etcd') ? 'etcd' : 'workerGateway';
-}
-
 /** A message key under `plans`, with its values. */
 export type TemplateLine = {
   state: StateName;
-  key: 'tolerates' | 'toleratesRack' | 'pairs' | 'quorum';
+  key: 'tolerates' | 'pairs' | 'quorum';
   values: Record<string, number>;
 };
 
-/** Computes a template's tolerance of host, rack and double-host failures from the plan that it creates. */
+/** Computes a template's tolerance of single and double host failures from the plan that it creates. */
 export function templateLines(plan: Plan): TemplateLine[] {
   const model = modelOf(plan);
   const found = analyzeFaultTolerance(model);
   const { tolerates } = headlineOf(model, found);
-  const { kind, of } = found.domains;
-  // Single-host racks are already covered by host tolerance.
-  const rack = kind === 'proven' && of < plan.hosts.length;
   const first: TemplateLine = {
     state: tolerates > 0 ? 'passed' : 'failed',
-    key: tolerates > 0 && rack ? 'toleratesRack' : 'tolerates',
+    key: 'tolerates',
     values: { count: tolerates },
   };
   if (tolerates !== 1) return [first];

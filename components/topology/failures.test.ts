@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { moveToDomain } from '@/lib/plan/edits/domains';
+import { moveToDomain, withoutDomains } from '@/lib/plan/edits/domains';
 import { addService } from '@/lib/plan/edits/services';
 import { newPlan } from '@/lib/plan/new-plan';
-import { withoutDomains } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
 import { withStates } from './failures';
 import { topologyOf } from './model';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { elkLayouter } from '@/components/topology/use-placement';
-import { addDomain } from '@/lib/plan/edits/domains';
+import { addDomain, withoutDomains } from '@/lib/plan/edits/domains';
 import { renameHost } from '@/lib/plan/edits/hosts';
 import { addService } from '@/lib/plan/edits/services';
 import { setRole } from '@/lib/plan/edits/set-role';
-import { samplePlan, withoutDomains } from '@/lib/plan/samples';
+import { samplePlan } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
 import { withStates } from './failures';
 import { type DiagramDisplayState, flowNodes, isActive, type NodeCache } from './flow-model';

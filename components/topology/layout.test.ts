@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { elkLayouter } from '@/components/topology/use-placement';
-import { addDomain } from '@/lib/plan/edits/domains';
+import { addDomain, withoutDomains } from '@/lib/plan/edits/domains';
 import { addHost } from '@/lib/plan/edits/hosts';
 import { addService, type ServiceChoice } from '@/lib/plan/edits/services';
 import { newPlan, type PlanTemplate } from '@/lib/plan/new-plan';
-import { withoutDomains } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
 import { type Box, placementOf } from './layout';
 import { structureOf } from './layout-graph';

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { addDomain } from '@/lib/plan/edits/domains';
+import { addDomain, withoutDomains } from '@/lib/plan/edits/domains';
 import { addHost, placeSlipway } from '@/lib/plan/edits/hosts';
 import { addService } from '@/lib/plan/edits/services';
 import { setRole } from '@/lib/plan/edits/set-role';
 import { newPlan } from '@/lib/plan/new-plan';
-import { withoutDomains } from '@/lib/plan/samples';
 import { databaseSchema, type Plan, registrySchema } from '@/lib/plan/schema';
 import { topologyOf } from './model';
 

@@ -36,7 +36,9 @@ export function thumbLayout(plan: Plan, width: number, height: number): ThumbLay
       height: height - top - 4,
     };
     const members = plan.hosts.flatMap((host, at) => (host.failureDomain === domain ? [at] : []));
-    const columns = domains.length > 1 ? (members.length > 4 ? 2 : 1) : columnsOf(members.length);
+    // Nine hosts are usually three of each kind.
+    const across = members.length === 9 ? 3 : columnsOf(members.length);
+    const columns = domains.length > 1 ? (members.length > 4 ? 2 : 1) : across;
     place(members, columns, frame, hosts);
     return frame;
   });
@@ -45,7 +47,8 @@ export function thumbLayout(plan: Plan, width: number, height: number): ThumbLay
     return box && host.roles.includes('control-plane') ? [{ x: box.x + box.width / 2, y: box.y }] : [];
   });
   const entry = hasEntry ? { x: (width - entryWidth) / 2, y: 3, width: entryWidth, height: entryHeight } : null;
-  return { frames, hosts, entry, behind };
+  // A frame means a failure domain.
+  return { frames: domains.some(Boolean) ? frames : [], hosts, entry, behind };
 }
 
 function place(members: number[], columns: number, frame: Box, hosts: Box[]): void {

@@ -91,6 +91,8 @@ test('a key referenced by path can be pasted, skipped or mapped to an existing c
   await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
   await openStep(page, 'Kubernetes');
   await expect(page.locator('[data-path="kubernetes.podCidr"]')).toHaveValue('10.233.64.0/18');
+  await openStep(page, 'Rainbond');
+  await expect(page.getByRole('radio', { name: /^Rainbond 6\.x/ })).toBeChecked();
 });
 
 test('exports a plan in each format, or explains why it can’t', async () => {

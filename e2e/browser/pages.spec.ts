@@ -142,6 +142,9 @@ test('creates a plan using only the keyboard', async () => {
   // The dialog focuses its first field automatically.
   await expect(page.getByLabel('Cluster name')).toBeFocused();
   await page.keyboard.type('keyboard');
+  await tabTo(page.getByRole('checkbox', { name: 'Kubernetes only' }));
+  await page.keyboard.press('Space');
+  await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Enter');
   await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
   planAddress = page.url();

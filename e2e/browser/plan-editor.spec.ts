@@ -85,6 +85,8 @@ test('creates the guide’s plan, including Rainbond, without a mouse', async ()
   await page.keyboard.press('Enter');
   await expect(page.getByLabel('Cluster name')).toBeFocused();
   await page.keyboard.type('by-keys');
+  await tabTo(page.getByRole('checkbox', { name: 'Kubernetes only' }));
+  await page.keyboard.press('Space');
   await choose(page.getByRole('dialog').getByRole('group', { name: 'Start with' }), 'Empty plan');
   await page.keyboard.press('Enter');
   await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);

@@ -59,7 +59,7 @@ export async function signIn(page: Page, url: string, who = owner as Pick<typeof
   await waitForHydration(page);
 }
 
-/** Creates an empty plan from the empty plan list and opens the editor. */
+/** Creates an empty plan without Rainbond from the empty plan list and opens the editor. */
 export async function newEmptyPlan(page: Page, name: string): Promise<void> {
   await page
     .getByRole('link', { name: 'start with an empty plan' })
@@ -67,6 +67,7 @@ export async function newEmptyPlan(page: Page, name: string): Promise<void> {
     .click();
   const dialog = page.getByRole('dialog', { name: 'New plan' });
   await dialog.getByLabel('Cluster name').fill(name);
+  await dialog.getByLabel('Kubernetes only').check();
   await dialog.getByRole('button', { name: 'Create plan' }).click();
   await page.waitForURL(/\/plans\/[0-9a-f-]{36}/);
 }
@@ -128,7 +129,8 @@ export async function checkHosts(page: Page): Promise<void> {
 /** Checks all hosts, verifies the displayed fingerprints against their actual host keys, and accepts them. */
 export async function acceptHostKeys(page: Page, facts: LabFacts): Promise<void> {
   await checkHosts(page);
-  const accept = page.getByRole('button', { name: `Accept all ${facts.hosts.length}` });
+  const which = facts.hosts.length > 1 ? `all ${facts.hosts.length}` : facts.hosts[0]?.name;
+  const accept = page.getByRole('button', { name: `Accept ${which}` });
   await expect(accept).toBeVisible({ timeout: 120_000 });
   for (const host of facts.hosts) {
     const shown = await page.getByText(/SHA256:/).allInnerTexts();
@@ -257,8 +259,10 @@ export async function goToEditor(page: Page): Promise<void> {
 
 type Mirrored = { mirrors: Record<string, string[]>; kubernetes: string };
 
+const templateButtons: Record<number, string> = { 1: 'try Rainbond on one host', 6: 'Use: Rainbond on six hosts' };
+
 /**
- * Creates a plan from the three-host Rainbond template with the lab's hosts, VIPs and overrides.
+ * Creates a plan from the Rainbond template for the lab's one, three or six hosts, with its VIPs and overrides.
  *
  * @param application the applications' virtual IP, or a cloud load balancer
  * @param upstream mirrors to download from; defaults to the lab's bundle
@@ -270,19 +274,20 @@ export async function templateForLab(
   application: string | { balancer: string },
   upstream?: Mirrored,
 ): Promise<void> {
-  await page.getByRole('button', { name: 'Use: Highly available Rainbond on three hosts' }).click();
+  const start = templateButtons[facts.hosts.length] ?? 'Use: Highly available Rainbond on three hosts';
+  await page.getByRole('button', { name: start }).click();
   const dialog = page.getByRole('dialog', { name: 'New plan' });
   await dialog.getByLabel('Cluster name').fill(name);
   for (const [index, { address }] of facts.hosts.entries()) await dialog.getByLabel(`Host ${index + 1}`).fill(address);
   await dialog.getByLabel('User', { exact: true }).fill(facts.ssh.user);
   const privateKey = await lab.privateKey(facts);
   await newCredential(page, { name: 'lab-key', privateKey }, dialog.getByLabel('Credential'));
-  if (typeof application === 'string') {
-    await dialog.getByLabel('Free address for the Kubernetes API').fill(facts.vip);
-    await dialog.getByLabel('Free address for applications').fill(application);
-  } else {
+  if (typeof application !== 'string') {
     await dialog.getByRole('radio', { name: /^Cloud VPC/ }).check();
     await dialog.getByLabel('Load balancer for applications').fill(application.balancer);
+  } else if (facts.hosts.length > 1) {
+    await dialog.getByLabel('Free address for the Kubernetes API').fill(facts.vip);
+    await dialog.getByLabel('Free address for applications').fill(application);
   }
   await dialog.getByRole('button', { name: 'Create plan' }).click();
   await goToEditor(page);

@@ -1,11 +1,11 @@
 import { waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
 import { mount, unexpectedAction } from '@/components/ui/testing/dom';
-import { newPlan } from '@/lib/plan/new-plan';
+import { requestedPlan } from '@/lib/plan/plan-request';
 import type { Plan } from '@/lib/plan/schema';
 import { PlansPage } from '../plans-page';
 
-/** Mounts the empty plan list. `created` waits until it navigates to a new plan's editor, and returns that plan. */
+/** Mounts the empty plan list. `created` waits until it navigates to a new plan, and returns that plan. */
 export function openPlanList(): { created: () => Promise<Plan> } {
   const planId = crypto.randomUUID();
   const { promise, resolve } = Promise.withResolvers<Plan>();
@@ -18,8 +18,8 @@ export function openPlanList(): { created: () => Promise<Plan> } {
       canWrite
       canUseCluster
       actions={{
-        async create({ name, template }) {
-          resolve(newPlan(name, template));
+        async create(request) {
+          resolve(requestedPlan(request));
           return { ok: true, data: { planId } };
         },
         importPlan: unexpectedAction,
@@ -36,7 +36,7 @@ export function openPlanList(): { created: () => Promise<Plan> } {
   );
   return {
     async created() {
-      await waitFor(() => expect(location.pathname).toBe(`/plans/${planId}`));
+      await waitFor(() => expect(location.pathname).toContain(`/plans/${planId}`));
       return promise;
     },
   };

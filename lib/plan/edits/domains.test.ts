@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { newPlan } from '../new-plan';
-import { withoutDomains } from '../samples';
 import type { Plan } from '../schema';
 import {
   addDomain,
@@ -11,6 +10,7 @@ import {
   removeDomain,
   renameDomain,
   setDomainKind,
+  withoutDomains,
 } from './domains';
 
 const three = () => withoutDomains(newPlan('x', 'three-hosts', () => 0));

@@ -100,3 +100,8 @@ export function moveToDomain(plan: Plan, places: HostIndexes, text: string): Pla
   const domains = plan.domains.some((each) => each.name === name) ? plan.domains : [...plan.domains, listed];
   return { ...moved, domains };
 }
+
+/** The same plan without failure domains. */
+export function withoutDomains(plan: Plan): Plan {
+  return { ...plan, domains: [], hosts: plan.hosts.map((host) => ({ ...host, failureDomain: '' })) };
+}

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { withoutDomains } from '../edits/domains';
 import { importAnsible } from '../import/import-ansible';
 import { importAny } from '../import/import-any';
-import { samplePlan, withoutDomains } from '../samples';
+import { samplePlan } from '../samples';
 import { exportAnsible } from './export-ansible';
 
 const plan = samplePlan((changed) => {

@@ -51,3 +51,41 @@ function duplicateIn(hosts: PlanHost[], host: ParsedHost, port: number, waiting?
   const sameName = host.generated ? undefined : hosts.find((each) => each !== waiting && each.name === host.name);
   return sameName ? { line: host.line, on: 'name', found: host.name, existing: sameName.address } : null;
 }
+
+export type AddedFromFile = {
+  plan: Plan;
+  added: number /** Names of hosts whose address the plan has. */;
+  present: string[];
+};
+
+/**
+ * Adds imported hosts, skipping those whose address and port are already in the plan. Duplicate names are replaced with
+ * generated ones, and `credential` is the default credential.
+ */
+export function addFileHosts(plan: Plan, hosts: readonly PlanHost[], credential = ''): AddedFromFile {
+  const all = plan.hosts.filter(({ address }) => address !== '');
+  const present: string[] = [];
+  const before = all.length;
+  for (const host of hosts) {
+    if (all.some((each) => each.address === host.address && each.ssh.port === host.ssh.port)) {
+      present.push(host.name);
+      continue;
+    }
+    const names = new Set(all.map(({ name }) => name));
+    const name = host.name === '' || names.has(host.name) ? freeName(names) : host.name;
+    all.push({ ...host, name, ssh: { ...host.ssh, credential: host.ssh.credential || credential } });
+  }
+  const known = new Set(plan.domains.map((domain) => domain.name));
+  const domains = [...new Set(all.map(({ failureDomain }) => failureDomain))].filter(
+    (each) => each && !known.has(each),
+  );
+  return {
+    plan: {
+      ...plan,
+      hosts: all,
+      domains: [...plan.domains, ...domains.map((name) => ({ name, kind: 'rack' as const }))],
+    },
+    added: all.length - before,
+    present,
+  };
+}

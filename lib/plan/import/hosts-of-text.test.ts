@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { addFileHosts } from '../hosts/add-hosts';
 import { samplePlan } from '../samples';
-import { addFileHosts, hostsOfText } from './hosts-of-text';
+import { hostsOfText } from './hosts-of-text';
 
 const config = 'Host jump\n HostName 198.51.100.9\nHost w1\n HostName 10.9.0.1\n ProxyJump jump\n';
 

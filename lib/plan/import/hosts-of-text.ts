@@ -1,6 +1,5 @@
 import type { DocumentError } from '../document/document-error';
-import { freeName } from '../hosts/parse-host-lines';
-import type { Plan, PlanHost } from '../schema';
+import type { PlanHost } from '../schema';
 import type { ColumnView } from './columns';
 import { importAny, type TableOptions } from './import-any';
 import type { Imported, ImportFormat } from './imported';
@@ -49,42 +48,4 @@ export function hostsOfText(
   const hosts = [...plan.hosts, ...jumpHosts];
   const places = new Set(jumpHosts.map((_, index) => plan.hosts.length + index));
   return { format, errors: [], columns, hosts, jumpHosts: places, notCarriedOver, guesses, secrets };
-}
-
-export type AddedFromFile = {
-  plan: Plan;
-  added: number /** Names of hosts whose address the plan has. */;
-  present: string[];
-};
-
-/**
- * Adds imported hosts, skipping those whose address and port are already in the plan. Duplicate names are replaced with
- * generated ones, and `credential` is the default credential.
- */
-export function addFileHosts(plan: Plan, hosts: readonly PlanHost[], credential = ''): AddedFromFile {
-  const all = plan.hosts.filter(({ address }) => address !== '');
-  const present: string[] = [];
-  const before = all.length;
-  for (const host of hosts) {
-    if (all.some((each) => each.address === host.address && each.ssh.port === host.ssh.port)) {
-      present.push(host.name);
-      continue;
-    }
-    const names = new Set(all.map(({ name }) => name));
-    const name = host.name === '' || names.has(host.name) ? freeName(names) : host.name;
-    all.push({ ...host, name, ssh: { ...host.ssh, credential: host.ssh.credential || credential } });
-  }
-  const known = new Set(plan.domains.map((domain) => domain.name));
-  const domains = [...new Set(all.map(({ failureDomain }) => failureDomain))].filter(
-    (each) => each && !known.has(each),
-  );
-  return {
-    plan: {
-      ...plan,
-      hosts: all,
-      domains: [...plan.domains, ...domains.map((name) => ({ name, kind: 'rack' as const }))],
-    },
-    added: all.length - before,
-    present,
-  };
 }
