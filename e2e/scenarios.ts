@@ -143,6 +143,22 @@ export const scenarios: Scenario[] = [
     paths: ['cli/apply/**', 'cli/commands/apply.ts', 'cli/commands/people-create-*', 'lib/plan/safe-defaults.ts'],
   },
   {
+    name: 'rainbond-one-host',
+    about: 'the one-host Rainbond template, from the first page to a login and an application',
+    command: spec('rainbond-templates'),
+    env: { SLIPWAY_E2E_TEMPLATE_HOSTS: '1' },
+    minutes: 6,
+    paths: ['lib/plan/rainbond/add-rainbond.ts'],
+  },
+  {
+    name: 'rainbond-six-hosts',
+    about: 'the six-host Rainbond template, from the first page to a login and an application',
+    command: spec('rainbond-templates'),
+    env: { SLIPWAY_E2E_TEMPLATE_HOSTS: '6' },
+    minutes: 15,
+    paths: ['lib/plan/{rainbond/add-rainbond,assign/complete-roles}.ts'],
+  },
+  {
     name: 'online-install',
     about: 'Kubernetes from the lab’s upstream while Slipway is killed and SSH is cut',
     command: spec('online-install'),
