@@ -10,8 +10,8 @@ test('the empty plan list shows each template’s fault tolerance', () => {
       'Highly available Rainbond on three hosts',
       ['tolerates 1 host failure', 'not 2 host failures: etcd needs 2 of 3 members'],
     ],
-    ['Rainbond on six hosts', ['tolerates 1 host failure', expect.stringMatching(/\d of 15 combinations$/)]],
-    ['Rainbond on nine hosts', ['tolerates 1 host failure', expect.stringMatching(/\d of 36 combinations$/)]],
+    ['Rainbond on six hosts', ['tolerates 1 host failure', '2 host failures: tolerates 12 of 15 combinations']],
+    ['Rainbond on nine hosts', ['tolerates 1 host failure', '2 host failures: tolerates 30 of 36 combinations']],
   ] as const) {
     const items = within(screen.getByRole('region', { name })).getAllByRole('listitem');
     expect(items.map((item) => item.textContent)).toEqual(lines);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Finding } from '@/lib/plan/finding';
 import { blocking, findingsOf } from '@/lib/plan/findings';
-import { planTemplates } from '@/lib/plan/new-plan';
+import { hostLayouts, type PlanTemplate } from '@/lib/plan/new-plan';
 import { sampleBundle, samplePlan, withRainbond } from '@/lib/plan/samples';
 import {
   databaseSchema,
@@ -87,7 +87,7 @@ function drawnPlan(seed: number): Plan {
         plan.registry.scheme = 'http';
       }
     },
-    one(...planTemplates),
+    one<PlanTemplate>('rainbond-three-hosts', ...hostLayouts),
   );
 }
 
