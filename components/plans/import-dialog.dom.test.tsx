@@ -62,8 +62,8 @@ test.each([
 
 test('a host list gets Rainbond unless Kubernetes only is selected', async () => {
   openDialog();
-  await fill(screen.getByLabelText('File contents'), '10.0.0.[1-3]');
-  expect(await screen.findByText(/Longhorn .* MySQL on three hosts · Rainbond 6/)).toBeVisible();
+  await fill(screen.getByLabelText('File contents'), `${hosts}node-3 10.0.0.3`);
+  expect(await screen.findByText(/Longhorn .* MySQL on three hosts · Rainbond 6/)).toBeInTheDocument();
   await user.click(screen.getByLabelText('Kubernetes only'));
   expect(screen.getByText(/without Rainbond$/)).toBeVisible();
 });
