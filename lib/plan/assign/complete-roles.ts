@@ -11,7 +11,7 @@ export const redundantHosts = 3;
 
 /**
  * Adds the roles that Rainbond needs and, from three hosts, those that tolerate a host failure. A role is removed only
- * where it would block the install, such as a fourth etcd member.
+ * where it would do harm, such as a fourth etcd member.
  */
 export function completeRoles(given: Plan): Plan {
   const plan = given.hosts.some((host) => host.roles.length > 0) ? given : assignRoles(given, {}).plan;
@@ -25,11 +25,13 @@ export function completeRoles(given: Plan): Plan {
   const controlPlanes = etcdHosts.length > 0 ? candidates : oddNumberOf(candidates);
   const isIdle = (host: PlanHost) =>
     !controlPlanes.includes(host) && host.roles.every((role) => ['control-plane', 'etcd', 'mysql'].includes(role));
+  const isBuildingControlPlane = (host: PlanHost) => controlPlanes.includes(host) && host.roles.includes('build');
   const workers = spread(
     nodes,
     wanted,
     (host) => Number(controlPlanes.includes(host)),
-    nodes.filter((host) => host.roles.includes('worker') || isIdle(host)),
+    // Builders mount a shared volume, which a tainted control plane can't.
+    nodes.filter((host) => host.roles.includes('worker') || isBuildingControlPlane(host) || isIdle(host)),
   );
   // These roles have no quorum, so two hosts are enough.
   const redundant = (role: AnyRole, pool: PlanHost[]) =>
@@ -42,7 +44,8 @@ export function completeRoles(given: Plan): Plan {
     etcd: etcdHosts.length > 0 ? etcdHosts : controlPlanes,
     worker: workers,
     gateway: redundant('gateway', plan.entry.api.kind === 'application-entry' ? controlPlanes : workers),
-    build: redundant('build', workers),
+    // Smaller plans have local storage, where a second builder wouldn't find uploaded archives.
+    build: wanted > 1 ? redundant('build', workers) : spread(workers, 1, () => 0, having('build').slice(0, 1)),
     // On control planes, MySQL doesn't compete with applications and builds for memory.
     mysql: spread(controlPlanes, groupSize, () => 0, members),
   };

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { roleChanges } from '../assign/complete-roles';
 import { headlineOf } from '../availability/headline';
+import { schedulable, withRole } from '../availability/holders';
 import { modelOf } from '../availability/model';
 import { blocking, findingsOf } from '../findings';
 import { addHosts } from '../hosts/add-hosts';
@@ -21,6 +22,9 @@ function expectUsable(draft: Plan) {
   expect(plan.rainbond.kind).toBe('6.x');
   expect(blocking(findingsOf({ plan, facts: sampleFactsOf(plan), bundle: null }))).toEqual([]);
   expect(headlineOf(modelOf(plan)).tolerates).toBe(plan.hosts.length < 3 ? 0 : 1);
+  const builders = withRole(plan, 'build');
+  expect(builders.filter((host) => !schedulable(plan).includes(host))).toEqual([]);
+  expect(builders.length > 1).toBe(plan.hosts.length >= 3);
   expect(plan.domains).toEqual([]);
 }
 
