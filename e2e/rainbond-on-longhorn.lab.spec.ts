@@ -23,6 +23,7 @@ test('Rainbond’s claims are on Longhorn', { tag: '@claims' }, async () => {
     'minio-data-minio-0 longhorn ReadWriteOnce',
     'rbd-app-ui-data longhorn ReadWriteMany',
     'rbd-hub longhorn ReadWriteMany',
+    'rbd-packages longhorn ReadWriteMany',
   ]);
 });
 

@@ -105,6 +105,7 @@ test('Rainbond’s claims are folders in the export', async () => {
     'minio-data-minio-0',
     'rbd-app-ui-data',
     'rbd-hub',
+    'rbd-packages',
   ]);
   expect(await onServer('find rbd-system-rbd-hub-* -type f -print -quit')).not.toBe('');
 });

@@ -60,7 +60,7 @@ async function podsOf(node: string, namespace: string, selector: string) {
  * disruption. User pods must get the plan's toleration.
  */
 export async function expectSpreadAndBudgets(rainbond: boolean, node = 'node1'): Promise<void> {
-  const components = rainbond ? ['rainbond-operator', 'rbd-api', 'rbd-worker', 'rbd-hub', 'rbd-app-ui'] : [];
+  const components = rainbond ? ['rainbond-operator', 'rbd-worker', 'rbd-hub', 'rbd-app-ui'] : [];
   const workloads = [
     { namespace: 'kube-system', name: 'coredns', selector: 'k8s-app=kube-dns' },
     { namespace: 'kube-system', name: 'metrics-server', selector: 'k8s-app=metrics-server' },
@@ -74,6 +74,7 @@ export async function expectSpreadAndBudgets(rainbond: boolean, node = 'node1'):
     expect(new Set(pods.map(({ host }) => host)).size, `hosts of ${name}`).toBeGreaterThan(1);
     expect(new Set(pods.map(({ seconds }) => seconds)), `toleration of ${name}`).toEqual(new Set(['3']));
   }
+  if (rainbond) expect(await podsOf(node, 'rbd-system', 'name=rbd-api')).toMatchObject([{ seconds: '3' }]);
   const own = `run mine --image=none --labels=name=rbd-mq --dry-run=server -o 'jsonpath={.spec.tolerations[*].tolerationSeconds}'`;
   expect(await lab.kubectl(node, own)).toBe('300 5');
 }

@@ -35,6 +35,7 @@ export async function expectRainbondClaims(node = 'node1'): Promise<void> {
     'minio-data-minio-0 Bound lab-shared ReadWriteOnce 100Gi',
     'rbd-app-ui-data Bound lab-shared ReadWriteMany 5Gi',
     'rbd-hub Bound lab-shared ReadWriteMany 200Gi',
+    'rbd-packages Bound lab-shared ReadWriteMany 20Gi',
   ]);
 }
 

@@ -159,6 +159,12 @@ func (o *operator) pod(c object, name string, p part) object {
 	}
 	envs = overridden(append(envs, o.variablesOf(name, p)...), items(c, "spec", "env"))
 	var volumes, mounts []any
+	for _, one := range items(c, "spec", "volumes") {
+		volumes = append(volumes, one)
+	}
+	for _, one := range items(c, "spec", "volumeMounts") {
+		mounts = append(mounts, one)
+	}
 	for _, one := range p.claims {
 		volumes = append(volumes, object{"name": one.name, "persistentVolumeClaim": object{"claimName": one.name}})
 		mounts = append(mounts, object{"name": one.name, "mountPath": one.mount})

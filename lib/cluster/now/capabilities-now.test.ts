@@ -235,6 +235,7 @@ it.each([
   ['builds', 'degraded componentNamed', { 'rbd-chaos': [2, 3] }],
   ['builds', 'down componentNamed', { 'rbd-chaos': [0, 3] }],
   ['builds', 'down queueDown', { 'rbd-mq': [0, 1] }],
+  ['builds', 'down regionApiDown', { 'rbd-api': [0, 1] }],
   ['rainbond-console', 'degraded component', { 'rbd-app-ui': [1, 2] }],
   ['rainbond-console', 'down component', { 'rbd-app-ui': [0, 2] }],
 ] as const)('reports the capability %s as %s', (id, expected, ready) => {

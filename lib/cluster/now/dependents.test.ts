@@ -7,14 +7,16 @@ import { capabilityStatus } from './say';
 test.each([
   ['', []],
   ['rbd-system/data-rbd-monitor-0', []],
-  ['rbd-system/rbd-hub', ['registry']],
+  ['rbd-system/rbd-hub', ['registry', 'builds']],
+  ['rbd-system/rbd-packages', ['builds']],
   ['rbd-system/rbd-app-ui-data', ['rainbond-console']],
-  ['rbd-system/rbd-cpt-grdata', ['registry', 'rainbond-console']],
+  ['rbd-system/rbd-cpt-grdata', ['registry', 'rainbond-console', 'builds']],
 ])('the faulted platform claims "%s" stop %j', (platformClaims, stopped) => {
   const found = withDependencies(installedModel(samplePlan(() => {}, 'rainbond-three-hosts')), [
     capabilityStatus('storage-io', [], 'down', 'volumesFaulted', { platformClaims }),
     capabilityStatus('registry', [], 'up', 'component'),
     capabilityStatus('rainbond-console', [], 'up', 'component'),
+    capabilityStatus('builds', [], 'up', 'component'),
   ]);
   expect(found.filter(({ because }) => because).map(({ id }) => id)).toEqual(stopped);
 });

@@ -6,6 +6,7 @@ import type { CapabilityStatus } from '../view';
 const servedByClaim: [RegExp, CapabilityId | null][] = [
   [/rbd-hub|minio/, 'registry'],
   [/rbd-app-ui/, 'rainbond-console'],
+  [/rbd-packages/, 'builds'],
   [/rbd-db/, 'database'],
   [/rbd-monitor/, null],
 ];

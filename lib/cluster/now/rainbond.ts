@@ -5,7 +5,7 @@ import { current } from '../reading';
 import { componentOf, ofComponent } from './of-service';
 import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './say';
 
-/** Evaluates the builders and the message queue, without which no build starts. */
+/** Evaluates the builders, the message queue and the API, without which no build starts. */
 export const builds: StatusEvaluator = (known) => {
   const { rainbond } = known.readings;
   const state = current(rainbond);
@@ -14,6 +14,8 @@ export const builds: StatusEvaluator = (known) => {
   const queue = componentOf(state, 'rbd-mq');
   // The builders' readiness probe uses the message queue, so a queue outage makes all builders unready.
   if (chaos && queue?.ready === 0) return capabilityStatus('builds', [rainbond], 'down', 'queueDown');
+  if (chaos && componentOf(state, 'rbd-api')?.ready === 0)
+    return capabilityStatus('builds', [rainbond], 'down', 'regionApiDown');
   return ofComponent('builds', rainbond, chaos, 'rbd-chaos');
 };
 

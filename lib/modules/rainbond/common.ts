@@ -45,8 +45,8 @@ export const rainbondCommon = {
   /** Number of Rainbond console replicas. */
   consoleReplicas: z.number().int().min(1).max(9).default(2),
   /**
-   * Number of replicas of the API, the worker and the image hub (chart value `Cluster.replicas`). Limited to the number
-   * of gateways.
+   * Number of replicas of the worker, the image hub and, in 5.17, the API (chart value `Cluster.replicas`). Limited to
+   * the number of gateways.
    */
   replicas: z.number().int().min(1).max(9).default(2),
   /**

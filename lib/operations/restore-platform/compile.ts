@@ -111,8 +111,9 @@ export function compilePlatformRestore(plan: Plan, install: Runbook, source: Sou
   // kubectl continues after a rejected object, so skipping this step loses only the rejected objects.
   then('restore-applications', { ...objects(restore, 'applications', 'replace'), skippable: true });
   then('restore-applications', { ...objects(restore, 'extensions', 'keep'), skippable: true });
-  // The restored database has the old cluster's address and certificates.
-  for (const action of ['rainbond-register-region', 'rainbond-ready'])
+  // The restored database has the old cluster's address and certificates, and older backups have uploaded packages in
+  // the build hosts' folders.
+  for (const action of ['rainbond-register-region', 'rainbond-packages', 'rainbond-ready'])
     together(install.steps.filter((each) => each.action === action).map(repeated));
   const applications = script('applications', { label: restoreAwaitedLabel });
   const awaited = stepOf('restore-applications', {

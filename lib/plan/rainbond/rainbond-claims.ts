@@ -4,6 +4,7 @@ import { hostId, schedulable } from '../availability/holders';
 import type { FactsByHost } from '../facts';
 import { dataFilesystem } from '../hosts/data-folder';
 import type { Plan } from '../schema';
+import { packagesClaim, sharesPackages } from './uploaded-packages';
 
 export type RainbondClaim = {
   component: string;
@@ -46,7 +47,8 @@ export function rainbondClaims(plan: Plan, facts: FactsByHost = {}): RainbondCla
   const shareOf = ({ gib, percent, leastGib }: RainbondClaim) =>
     capacity === undefined ? gib : Math.min(gib, Math.max(leastGib, Math.floor((capacity * percent) / 100)));
   const sizeOf = (claim: RainbondClaim) => Number.parseInt(own.get(claim.variable) ?? '', 10) || shareOf(claim);
-  return (rainbondOf(plan).claims?.(plan) ?? []).map((claim) => ({ ...claim, gib: sizeOf(claim) }));
+  const claims = [...(rainbondOf(plan).claims?.(plan) ?? []), ...(sharesPackages(plan) ? [packagesClaim] : [])];
+  return claims.map((claim) => ({ ...claim, gib: sizeOf(claim) }));
 }
 
 /** Reads `operator.env` from the plan's chart values; empty if it isn't a list. */

@@ -17,6 +17,8 @@ export const installFixes = [
   'rainbond-plugins',
   'host-network',
   'build-cache',
+  'single-api',
+  'shared-packages',
   'volume-capacity',
   'longhorn-memory',
   'volume-recovery',

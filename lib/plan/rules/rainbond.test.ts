@@ -286,21 +286,21 @@ describe('plan.rainbond.single', () => {
       {
         title: '6.x on NFS, where the pod of a StatefulSet waits for its host',
         plan: withRainbond,
-        findings: once(1, 'mq', 'monitor waits', 'minio waits'),
+        findings: once(1, 'mq', 'api', 'monitor waits', 'minio waits'),
       },
       {
         title: '6.x on Longhorn, which deletes a failed host’s StatefulSet pods',
         ...changed('6.x', (plan) => {
           plan.storage = { kind: 'longhorn', replicas: 3, storageClass: 'longhorn' };
         }),
-        findings: once(1, 'mq', 'monitor', 'minio'),
+        findings: once(1, 'mq', 'api', 'monitor', 'minio'),
       },
       {
         title: '6.x with shared volumes enabled but no storage for them',
         ...changed('6.x', (plan) => {
           plan.storage = { kind: 'built-in' };
         }),
-        findings: once(1, 'mq', 'monitor pinned waits', 'minio pinned waits'),
+        findings: once(1, 'mq', 'api', 'monitor pinned waits', 'minio pinned waits'),
       },
       {
         title: '6.x with built-in services and one console: pods with volumes are pinned',
@@ -309,7 +309,7 @@ describe('plan.rainbond.single', () => {
           plan.database = { kind: 'built-in' };
           Object.assign(plan.rainbond, { sharedVolumes: false, consoleReplicas: 1 });
         }),
-        findings: once(1, 'console pinned', 'mq', 'monitor pinned waits', 'minio pinned waits', 'db pinned waits'),
+        findings: once(1, 'console pinned', 'mq', 'api', 'monitor pinned waits', 'minio pinned waits', 'db pinned waits'),
       },
       {
         title: '5.17 with enableHA',

@@ -61,12 +61,12 @@ describe('plan.update', () => {
     [
       'Rainbond 5.17',
       (plan) => Object.assign(plan, { rainbond: rainbondSchema.parse({ kind: '5.17' }) }),
-      ['console_https', 'new_volumes', 'gateway_failover', 'builds', 'rainbond_plugins', 'build_cache'],
+      ['console_https', 'new_volumes', 'gateway_failover', 'builds', 'rainbond_plugins', 'build_cache', 'single_api', 'shared_packages'],
     ],
     [
       'no admission policies',
       ({ kubernetes }) => Object.assign(kubernetes, { version: 'v1.33.4', fastFailover: false }),
-      ['new_volumes', 'application_failover'],
+      ['new_volumes', 'application_failover', 'shared_packages'],
     ],
   ])('lists the pending fixes for a plan with %s in both languages', (_, edit, omitted) => {
     const { severity, values = {} } = findingOf(earlier(edit)) ?? {};

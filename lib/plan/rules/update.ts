@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { hasManagedMysql } from '@/lib/modules/database/in-cluster';
 import { distributionOf, rainbondOf, traitsOf } from '@/lib/modules/of-plan';
 import { rainbondImageRepository } from '@/lib/modules/rainbond/common';
+import { hasSingleApi, rainbondReplicas } from '../availability/requirements/replicas';
 import { fix } from '../fixes/fix';
 import { preloadOf } from '../images/preloaded-images';
 import { newApplicationFailoverSeconds, supportsApplicationFailover } from '../kubernetes/failover';
@@ -10,6 +11,7 @@ import { redirectedClassOf } from '../rainbond/application-volumes';
 import { limitsBuildCache } from '../rainbond/build-cache';
 import { consoleTlsOf } from '../rainbond/console-tls';
 import { assumedInternetAccess, internetAccessOf } from '../rainbond/internet-access';
+import { sharesPackages } from '../rainbond/uploaded-packages';
 import { type InstallFix, installFixes, stateKeyOf } from '../releases/install-fixes';
 import { type RuleContext, rule } from '../rule';
 import { type Plan, rainbondSchema } from '../schema';
@@ -34,6 +36,8 @@ const scopes: Record<InstallFix, Scope> = {
   'protection-watch': { affects: restrictsAdminAccess },
   'rainbond-plugins': { affects: (plan) => restrictsAdminAccess(plan) && Boolean(rainbondOf(plan).privateNamespace) },
   'build-cache': { affects: limitsBuildCache },
+  'single-api': { affects: (plan) => hasSingleApi(plan) && rainbondReplicas(plan) > 1 },
+  'shared-packages': { affects: sharesPackages },
   'volume-capacity': {
     affects: ({ storage }) =>
       'productionSettings' in storage && storage.productionSettings === true && !storage.overProvisioningPercent,

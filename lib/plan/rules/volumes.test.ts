@@ -79,10 +79,10 @@ test('applications use the plan’s StorageClass only if the setting is enabled'
 });
 
 test.each([
-  ['the minimum', 100, 95, () => {}, [21, 5, 2, 2]],
-  ['a disk that is half full', 400, 200, () => {}, [30, 8, 4, 3]],
-  ['a large disk: upstream’s sizes', 8000, 8000, () => {}, [200, 100, 100, 5]],
-  ['a released plan', 100, 95, released, [200, 100, 100, 5]],
+  ['the minimum', 100, 95, () => {}, [21, 5, 2, 2, 4]],
+  ['a disk that is half full', 400, 200, () => {}, [30, 8, 4, 3, 4]],
+  ['a large disk: upstream’s sizes', 8000, 8000, () => {}, [200, 100, 100, 5, 20]],
+  ['a released plan', 100, 95, released, [200, 100, 100, 5, 20]],
 ])('calculates PVC sizes for %s', (_title, size, free, change, sizes) => {
   const plan = samplePlan(change, template);
   const disk = {

@@ -1,10 +1,12 @@
 import { registryNameAddress } from '@/lib/plan/images/registry-name';
 import { policyApiVersion } from '@/lib/plan/kubernetes/failover';
 import { buildCaOf } from '@/lib/plan/rainbond/build-registries';
+import { sharesPackages } from '@/lib/plan/rainbond/uploaded-packages';
 import type { Plan } from '@/lib/plan/schema';
 import { proxySecretName, proxyVariables } from './builder-variables';
 import { buildKitConfig } from './buildkit-config';
 import { namespace } from './names';
+import { hostPackagesFolder, packagesMount, packagesVolume } from './packages';
 import { builtInRegistry } from './registry';
 
 const name = 'slipway-builds';
@@ -85,6 +87,37 @@ function proxy(variables: { name: string }[]): Mutation {
   };
 }
 
+/** Buildpacks and generated Dockerfiles mount a package's own folder from the host. */
+function packageFolder(): Mutation {
+  const prefix = `${hostPackagesFolder}/`;
+  const indexIn = (list: string) => `string(object.spec.${list}.map(item, item.name).indexOf(volume.name))`;
+  const forEach = (change: string) =>
+    `has(object.spec.volumes) ? object.spec.volumes.filter(volume, has(volume.hostPath) && volume.hostPath.path.startsWith("${prefix}")).map(volume, JSONPatch{${change}}) : []`;
+  return {
+    patches: [
+      forEach(
+        `op: "add", path: "/spec/containers/0/volumeMounts/" + ${indexIn('containers[0].volumeMounts')} + "/subPath", value: volume.hostPath.path.substring(${prefix.length})`,
+      ),
+      forEach(
+        `op: "replace", path: "/spec/volumes/" + ${indexIn('volumes')}, value: {"name": dyn(volume.name), "persistentVolumeClaim": dyn(${literal(packagesVolume.persistentVolumeClaim)})}`,
+      ),
+    ],
+    expected: '"subPath":"components/',
+  };
+}
+
+/** A build of a package's own Dockerfile mounts the host's whole /grdata, and names the folder in an argument. */
+function packageContext(): Mutation {
+  const args = 'object.spec.containers[0].args';
+  const readsPackage = `has(${args}) && ${args}.exists(arg, arg.startsWith("context=${packagesMount.mountPath}/"))`;
+  return {
+    patches: [put('volumes', packagesVolume), put('containers[0].volumeMounts', packagesMount)].map(
+      (change) => `${readsPackage} ? (${change}) : []`,
+    ),
+    expected: `"mountPath":"${packagesMount.mountPath}"`,
+  };
+}
+
 /**
  * Builds the admission policy for Rainbond's build pods and the files that it mounts. Returns no objects if the pods
  * need no changes.
@@ -99,6 +132,7 @@ export function buildPolicy(plan: Plan) {
     ...(config ? [configuration] : []),
     ...(ca ? [trust] : []),
     ...(variables.length > 0 ? [proxy(variables)] : []),
+    ...(sharesPackages(plan) ? [packageFolder(), packageContext()] : []),
   ];
   if (mutations.length === 0) return { objects: [], expected: [] };
   const apiVersion = policyApiVersion(plan);

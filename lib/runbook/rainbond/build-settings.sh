@@ -22,8 +22,10 @@ build_pod_has() { # TEXT...: a dry run of the pod that rbd-chaos creates
     "metadata": {"name": "slipway-dry-run", "namespace": "rbd-system", "labels": {"job": "codebuild"}},
     "spec": {
       "hostAliases": [{"ip": "127.0.0.1", "hostnames": ["goodrain.me"]}],
-      "volumes": [{"name": "buildkittoml", "configMap": {"name": "goodrain-me"}}],
-      "containers": [{"name": "build", "image": "buildkit", "args": ["build", "--frontend", "dockerfile.v0"]}]}}') || return 1
+      "volumes": [{"name": "buildkittoml", "configMap": {"name": "goodrain-me"}},
+        {"name": "workspace", "hostPath": {"path": "/opt/rainbond/grdata/package_build/components/a"}}],
+      "containers": [{"name": "build", "image": "buildkit", "volumeMounts": [{"name": "workspace", "mountPath": "/workspace"}],
+        "args": ["build", "--frontend", "dockerfile.v0", "--local", "context=/grdata/package_build/components/a"]}]}}') || return 1
   for text; do
     [[ $pod == *"$text"* ]] || { echo "the admission policy does not add $text to build pods"; return 1; }
   done

@@ -24,16 +24,17 @@ const claim = (name: string, storage: string) => ({
   metadata: { name, namespace: 'rbd-system' },
   spec: { accessModes: ['ReadWriteMany'], storageClassName: 'shared', resources: { requests: { storage } } },
 });
+const packages = claim('rbd-packages', '20Gi');
 
 test('creates ReadWriteMany claims with the operator’s names and sizes', () => {
-  expect(claimsOf()).toEqual([claim('rbd-hub', '200Gi'), claim('rbd-app-ui-data', '5Gi')]);
+  expect(claimsOf()).toEqual([claim('rbd-hub', '200Gi'), claim('rbd-app-ui-data', '5Gi'), packages]);
   const values = 'operator: {env: [{name: HUB_DATA_STORAGE_REQUEST, value: "40"}]}';
-  expect(claimsOf({ rainbond: rainbond({ values, console: false }) })).toEqual([claim('rbd-hub', '40Gi')]);
+  expect(claimsOf({ rainbond: rainbond({ values, console: false }) })).toEqual([claim('rbd-hub', '40Gi'), packages]);
 });
 
-test('creates no claims when the operator’s defaults suffice', () => {
+test('leaves claims to the operator when its defaults suffice', () => {
   const registry = registrySchema.parse({ kind: 'external', address: 'r.example' });
-  expect(claimsOf({ registry, rainbond: rainbond({ console: false }) })).toBeNull();
+  expect(claimsOf({ registry, rainbond: rainbond({ console: false }) })).toEqual([packages]);
   expect(claimsOf({ rainbond: rainbond({ sharedVolumes: false }) })).toBeNull();
   expect(
     claimsOf({ storage: storageSchema.parse({ kind: 'storage-class', name: 'block', shared: false }) }),

@@ -3,13 +3,14 @@ import { mergeOverride } from '../merge';
 import type { Document } from '../overridden-file';
 import { builderVariables } from './builder-variables';
 import { spreadComponents } from './failover';
+import { packageVolumes } from './packages';
 import { preloadedNames } from './preload';
 import type { RainbondTarget } from './target';
 import { componentTelemetryOptOut } from './vendor-reports';
 
 /**
  * Extra RbdComponent `spec` fields, keyed by component name. The chart must not set the same fields, because YAML
- * forbids duplicate keys.
+ * forbids duplicate keys. The exceptions are in `chartLists` (post-renderer.ts).
  */
 export type ComponentFields = Record<string, Document>;
 
@@ -18,6 +19,7 @@ const sources: ((target: RainbondTarget) => ComponentFields)[] = [
   componentTelemetryOptOut,
   preloadedNames,
   builderVariables,
+  packageVolumes,
 ];
 
 /**

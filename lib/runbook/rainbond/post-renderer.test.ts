@@ -71,6 +71,19 @@ test('adds fields with special characters verbatim to the selected component onl
   expect(api.spec).toEqual({ replicas: 3 });
 });
 
+test('runs one API replica beside several registry replicas', () => {
+  const [, , hub, api] = rendered({ oneApi: true, fields: { 'rbd-api': { volumes: [{ name: 'a' }] } } }, manifests);
+  expect([hub.spec, api.spec]).toEqual([{ replicas: 3 }, { replicas: 1, volumes: [{ name: 'a' }] }]);
+});
+
+test('adds to the builder’s volumes and keeps those of the chart', () => {
+  const chart = 'name: rbd-chaos\nspec:\n  volumeMounts:\n  - name: own\n  volumes:\n  - name: own\n  replicas: 2\n';
+  const added = [{ name: 'a' }, { name: 'b' }];
+  const [{ spec }] = rendered({ fields: { 'rbd-chaos': { env: added, volumes: added, volumeMounts: added } } }, chart);
+  const all = [...added, { name: 'own' }];
+  expect(spec).toEqual({ replicas: 2, env: added, volumes: all, volumeMounts: all });
+});
+
 test('scales the operator with anti-affinity without changing component replica counts', () => {
   const operator = 'kind: Deployment\nspec:\n  replicas: 1\n  template:\n    spec:\n      serviceAccountName: a\n';
   const [deployment, mq] = rendered({ operators: 2 }, `${operator}---\nkind: RbdComponent\nspec:\n  replicas: 1\n`);

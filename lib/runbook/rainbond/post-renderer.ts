@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
 import { rainbondOf } from '@/lib/modules/of-plan';
+import { hasSingleApi } from '@/lib/plan/availability/requirements/replicas';
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
 import { gatewayConnectSeconds } from '@/lib/plan/rainbond/gateway';
 import { operatorReplicas } from '@/lib/plan/rainbond/rainbond-failover';
@@ -15,17 +16,34 @@ type Edits = {
   domainSuffix: string;
   /** Run one rbd-hub replica. Replicas share a volume, which other hosts would wait for indefinitely. */
   oneRegistry: boolean;
+  /** Run one rbd-api replica. Replicas don't share live logs or the state of chunked uploads. */
+  oneApi?: boolean;
   fields?: ComponentFields;
   /** The operator's replica count, which the charts hard-code as 1. */
   operators?: number;
   apisix?: boolean;
 };
 
+const sedJson = (value: unknown): string => JSON.stringify(value).replace(/[\\&/]/g, '\\$&');
+
 /** Builds a sed replacement that appends fields below the matched line. Capture group 1 is the line's indentation. */
 const andBelow = (fields: object): string =>
   Object.entries(fields).reduce(
-    (text, [key, value]) => `${text}\\n\\1${key}: ${JSON.stringify(value).replace(/[\\&/]/g, '\\$&')}`,
+    (text, [key, value]) => `${text}\\n\\1${key}: ${sedJson(value)}`,
     '&',
+  );
+
+/** A sed address for a component's lines, up to its replica count. */
+const linesOf = (name: string): string => `/^ *name: ${name} *$/,/^ *replicas:/`;
+
+/** Lists that every 6.x chart already has, for containerd's socket. */
+const chartLists: Record<string, string[] | undefined> = { 'rbd-chaos': ['volumes', 'volumeMounts'] };
+
+const componentEdits = (name: string, fields: object): string[] =>
+  Object.entries(fields).flatMap(([key, value]) =>
+    chartLists[name]?.includes(key) && Array.isArray(value)
+      ? value.map((item) => `${linesOf(name)}s/^( *)${key}:.*/&\\n\\1- ${sedJson(item)}/`)
+      : `${linesOf(name)}s/^( *)replicas:.*/${andBelow({ [key]: value })}/`,
   );
 
 /** The operator is the chart's only Deployment. */
@@ -69,17 +87,15 @@ const gatewayEdits = [
  * - The application domain, hard-coded as "". The operator and Rainbond console store it at first startup.
  * - APISIX's admin API, exposed on each gateway with the documented key. Only its local controller needs it.
  * - APISIX's timeouts and key ring.
- * - Extra component fields (component-fields.ts) and operator replicas.
+ * - Extra component fields (component-fields.ts) and replica counts.
  */
-export function manifestEdits({ domainSuffix, oneRegistry, fields = {}, operators = 1, apisix }: Edits): string {
-  const registry = oneRegistry ? ['/^ *name: rbd-hub *$/,/^ *replicas:/s/^( *replicas:).*/\\1 1/'] : [];
+export function manifestEdits({ domainSuffix, oneRegistry, oneApi, fields = {}, operators = 1, apisix }: Edits): string {
+  const single = [...(oneRegistry ? ['rbd-hub'] : []), ...(oneApi ? ['rbd-api'] : [])];
   const domain = domainSuffix === '' ? [] : [`s/^( *suffixHTTPHost:) ""$/\\1 "${domainSuffix}"/`];
-  const components = Object.entries(fields).map(
-    ([name, own]) => `/^ *name: ${name} *$/,/^ *replicas:/s/^( *)replicas:.*/${andBelow(own)}/`,
-  );
+  const components = Object.entries(fields).flatMap(([name, own]) => componentEdits(name, own));
   return [
     ...domain,
-    ...registry,
+    ...single.map((name) => `${linesOf(name)}s/^( *replicas:).*/\\1 1/`),
     '/^ *allow_admin:/,/^ *admin_listen:/{/^ *- "?0\\.0\\.0\\.0\\/0"?$/d}',
     ...(apisix ? gatewayEdits : []),
     ...components,
@@ -104,6 +120,7 @@ export function postRenderer(target: RainbondTarget): {
   const edits = {
     domainSuffix,
     oneRegistry,
+    oneApi: hasSingleApi(plan),
     fields: componentFields(target),
     operators: operatorReplicas(target.plan),
     apisix: rainbondOf(plan).apisix,

@@ -27,6 +27,7 @@ import { imageStepIds, rainbondImages } from './images';
 import { namespace, testApplicationNamespace } from './names';
 import { rainbondNamespace } from './namespace';
 import { rainbondNodes } from './nodes';
+import { rainbondPackages } from './packages';
 import { rainbondReady } from './proof';
 import { rainbondRegionApi, rainbondRegionConfig } from './region';
 import { rainbondRegistrySecret } from './registry';
@@ -90,8 +91,10 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
       : target.nodes.flatMap((node) => existingRegistryTrust(target, node) ?? []);
   const suffix = rainbondDomainSuffixStep(target);
   const consoleStep = rainbondConsole(target);
+  const packages = rainbondPackages(target);
   const running = [
     stepId(consoleStep ? 'rainbond-console' : 'rainbond-components', { name: host }),
+    ...(packages ? [packages.id] : []),
     ...after('entry-ready'),
   ];
   const gateways = rainbondGateways(target, running);
@@ -125,6 +128,7 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
     ...(suffix ? [suffix] : []),
     rainbondComponents(target),
     ...(consoleStep ? [consoleStep] : []),
+    ...(packages ? [packages] : []),
     ...(gateways ? [gateways] : []),
     ...caches,
     ...proofs,

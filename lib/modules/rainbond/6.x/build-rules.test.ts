@@ -6,6 +6,7 @@ import type { Plan } from '@/lib/plan/schema';
 import { sourcesSchema } from '@/lib/plan/sources/sources';
 import {
   planBuildsMirrors,
+  planBuildsPackages,
   planBuildsPolicy,
   planBuildsProxy,
   planBuildsRegistry,
@@ -135,6 +136,26 @@ describe('plan.builds.policy', () => {
         plan: access(proxy, mirrored({ 'quay.io': ['https://q.example'] }), noPolicies),
         findings: [{ severity: 'warn', path, values: { gateway: 'no', proxy: 'yes', mirrors: 'yes' } }],
       },
+    ],
+  });
+});
+
+describe('plan.builds.packages', () => {
+  const local = (plan: Plan) => Object.assign(plan.rainbond, { sharedVolumes: false });
+  const without = (role: string) => (plan: Plan) => {
+    for (const host of plan.hosts.slice(1)) host.roles = host.roles.filter((each) => each !== role);
+  };
+  const found = (problem: string) => [{ severity: 'warn' as const, values: { problem, builders: 3 } }];
+  testRule(planBuildsPackages, {
+    accepted: [
+      { title: 'shared storage', plan: access(none) },
+      { title: 'one builder with local volumes', plan: access(none, local, without('build')) },
+      { title: 'Rainbond 5.17', plan: (plan) => withRainbond(plan, '5.17') },
+    ],
+    rejected: [
+      { title: 'local volumes', plan: access(none, local), findings: found('storage') },
+      { title: 'a cluster without policies', plan: access(none, noPolicies), findings: found('policies') },
+      { title: 'builders on tainted hosts', plan: access(none, without('worker')), findings: found('tainted') },
     ],
   });
 });

@@ -20,6 +20,7 @@ import {
   internetAccessPath as path,
   proxyProblem,
 } from '@/lib/plan/rainbond/internet-access';
+import { packageSharingObstacle } from '@/lib/plan/rainbond/uploaded-packages';
 import { type RuleFinding, rule } from '@/lib/plan/rule';
 import { hostsWithRole } from '@/lib/plan/schema';
 import { dockerHub } from '@/lib/plan/sources/candidates';
@@ -73,6 +74,14 @@ export const planBuildsRegistry = rule('plan.builds.registry', 'registry', ({ pl
   const values = { problem: policies ? 'unset' : 'policies', address: registry.address };
   const offered = policies ? setInternetAccess.offer({ kind: assumedInternetAccess(plan).kind }) : null;
   return [{ severity: 'warn', path: 'registry.address', values, fix: offered }];
+});
+
+/** Without a shared volume, an uploaded archive builds only on the builder that unpacked it. */
+export const planBuildsPackages = rule('plan.builds.packages', 'rainbond', ({ plan }) => {
+  const builders = hostsWithRole(plan, 'build').length;
+  if (plan.rainbond.kind !== '6.x' || builders < 2) return [];
+  const problem = packageSharingObstacle(plan);
+  return problem ? [{ severity: 'warn', path: 'rainbond.sharedVolumes', values: { problem, builders } }] : [];
 });
 
 /** Reports build settings that can't be applied without MutatingAdmissionPolicy. */

@@ -189,8 +189,8 @@ describe('plan.rainbond.claims', () => {
             severity: 'info',
             path: 'storage.kind',
             values: {
-              total: 410,
-              claims: 'rbd-hub 200, minio 100, rbd-monitor 100, rbd-app-ui 5, rbd-db 5',
+              total: 430,
+              claims: 'rbd-hub 200, minio 100, rbd-monitor 100, rbd-app-ui 5, rbd-db 5, rbd-chaos 20',
               variable: 'HUB_DATA_STORAGE_REQUEST',
             },
           },
@@ -208,8 +208,8 @@ describe('plan.rainbond.claims', () => {
             severity: 'info',
             path: 'storage.kind',
             values: {
-              total: 125,
-              claims: 'minio 20, rbd-monitor 100, rbd-app-ui 5',
+              total: 145,
+              claims: 'minio 20, rbd-monitor 100, rbd-app-ui 5, rbd-chaos 20',
               variable: 'MINIO_DATA_STORAGE_REQUEST',
             },
           },
@@ -223,8 +223,8 @@ describe('plan.rainbond.claims', () => {
             severity: 'info',
             path: 'storage.kind',
             values: {
-              total: 205,
-              claims: 'minio 100, rbd-monitor 100, rbd-app-ui 5',
+              total: 225,
+              claims: 'minio 100, rbd-monitor 100, rbd-app-ui 5, rbd-chaos 20',
               variable: 'MINIO_DATA_STORAGE_REQUEST',
             },
           },

@@ -5,7 +5,7 @@ import { usesSingleNodeVolumes } from '@/lib/plan/rainbond/attached-volumes';
 import { rainbondClaims } from '@/lib/plan/rainbond/rainbond-claims';
 import { rule } from '@/lib/plan/rule';
 import { hostsWithRole } from '@/lib/plan/schema';
-import { planBuildsMirrors, planBuildsPolicy, planBuildsProxy, planBuildsRegistry } from './build-rules';
+import { planBuildsMirrors, planBuildsPackages, planBuildsPolicy, planBuildsProxy, planBuildsRegistry } from './build-rules';
 import { planRainbondHttps, planRainbondReports, planRainbondSetup, planRainbondWebhooks } from './console-rules';
 import { planRainbondPreload, planRainbondPreloaded, planRainbondRuntimes } from './preload-rules';
 
@@ -53,7 +53,7 @@ export const planRainbondVolumes = rule('plan.rainbond.volumes', 'rainbond', ({ 
 });
 
 /**
- * Validates `Cluster.replicas`, the replica count of the 6.x API, worker and built-in registry. Gateways and builders
+ * Validates `Cluster.replicas`, the replica count of the 6.x worker and built-in registry. Gateways and builders
  * run one pod per host with their role. The operator still compares the gateway pod count with this value, so the
  * gateway never becomes Ready if the value exceeds the number of gateway hosts.
  */
@@ -107,4 +107,5 @@ export default [
   planBuildsMirrors,
   planBuildsRegistry,
   planBuildsPolicy,
+  planBuildsPackages,
 ];

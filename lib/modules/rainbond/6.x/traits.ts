@@ -88,16 +88,17 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '6.x' }>> = {
   once: ({ database }) => ({
     operator: 'stateless',
     mq: 'stateless',
+    api: 'stateless',
     monitor: 'stateful-set',
     minio: 'stateful-set',
     ...(database.kind === 'built-in' && { db: 'stateful-set' }),
   }),
   // Gateways, builders and the built-in database tolerate every taint. rbd-mq isn't replicated, because its pods don't
-  // share a queue.
+  // share a queue. Neither is rbd-api, whose pods don't share live logs or the state of chunked uploads.
   failover: {
-    replicated: ['rbd-api', 'rbd-worker', 'rbd-hub', 'rbd-app-ui'],
+    replicated: ['rbd-worker', 'rbd-hub', 'rbd-app-ui'],
     onVolume: ['rbd-hub', 'rbd-app-ui'],
-    single: ['rbd-mq', 'minio', 'rbd-monitor', 'local-path-provisioner'],
+    single: ['rbd-api', 'rbd-mq', 'minio', 'rbd-monitor', 'local-path-provisioner'],
   },
   // Source: Rainbond's APISIX configuration.
   gatewayPorts: [
@@ -129,8 +130,8 @@ const traits: RainbondTraits<Extract<Rainbond, { kind: '6.x' }>> = {
     ...(database.kind === 'built-in' ? [claim('db')] : []),
   ],
   containers: (plan, { replicas, console, consoleReplicas }) => {
-    const once = ['rbd-mq', 'rbd-monitor', 'minio', 'local-path-provisioner'].length;
-    const replicated = ['rbd-api', 'rbd-worker'].length + (plan.registry.kind === 'built-in' ? 1 : 0);
+    const once = ['rbd-api', 'rbd-mq', 'rbd-monitor', 'minio', 'local-path-provisioner'].length;
+    const replicated = ['rbd-worker'].length + (plan.registry.kind === 'built-in' ? 1 : 0);
     return once + replicated * replicas + tolerantContainers(plan) + (console ? consoleReplicas : 0);
   },
   tolerantContainers,

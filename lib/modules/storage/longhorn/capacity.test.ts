@@ -16,9 +16,9 @@ const hostsWith = (...filesystems: ReturnType<typeof disk>[]) =>
 
 test.each([
   ['100 GiB', [disk(96, 84)], 13, 40],
-  ['100 GB', [disk(88, 76)], 12, 34],
+  ['100 GB', [disk(88, 76)], 11, 34],
   ['100 GB with a swap partition', [disk(80, 76)], 10, 37],
-  ['100 GiB with half of it unassigned', [disk(47.9, 38.6)], 5, 9],
+  ['100 GiB with half of it unassigned', [disk(47.9, 38.6)], 4, 9],
   ['100 GiB for Longhorn alone', [disk(40, 30), disk(98, 93, '/var/lib/longhorn')], 13, 63],
   ['15 GiB', [disk(15, 10)], 0, 0],
 ])('estimates volumes and data on disks of %s', (_title, disks, volumes, dataGib) => {
@@ -38,7 +38,7 @@ test('follows the smallest disk, the replica count and the plan’s over-provisi
   const facts = hostsWith(disk(96, 84));
   const volumes = (plan: Plan, all = facts) => plannedCapacity(plan, all)?.volumes;
   const { 'node-2': _, ...large } = facts;
-  expect(volumes(template, { ...hostsWith(disk(47.9, 38.6)), ...large })).toBe(5);
+  expect(volumes(template, { ...hostsWith(disk(47.9, 38.6)), ...large })).toBe(4);
   expect(volumes(withStorage({ replicas: 2 }))).toBe(23);
   expect(volumes(withStorage({ overProvisioningPercent: 100 }))).toBe(0);
 });

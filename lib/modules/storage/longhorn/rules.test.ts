@@ -94,7 +94,7 @@ describe('plan.storage.longhorn', () => {
 });
 
 describe('plan.storage.room', () => {
-  /** Each host has replicas of 410 GiB of claims: 410 / (70% × 10) ≈ 59 GiB. */
+  /** Each host has replicas of 430 GiB of claims: 430 / (70% × 10) ≈ 62 GiB. */
   const rainbond = (plan: Plan) =>
     withRainbond(plan, '6.x', (each) => {
       copies(3)(each);
@@ -122,7 +122,7 @@ describe('plan.storage.room', () => {
   testRule(planStorageRoom, {
     accepted: [
       { title: 'hosts without facts', plan: rainbond },
-      { title: 'enough disk space', plan: rainbond, ...disk(59, 40) },
+      { title: 'enough disk space', plan: rainbond, ...disk(62, 40) },
       { title: 'a dedicated disk', plan: rainbond, ...disk(20, 1, '/var/lib/longhorn') },
       { title: 'a small disk without Rainbond', plan: copies(3), ...disk(20, 10) },
       { title: 'other storage', ...disk(20, 1) },
@@ -131,8 +131,8 @@ describe('plan.storage.room', () => {
       {
         title: 'too small for Rainbond’s claims',
         plan: rainbond,
-        ...disk(58, 50),
-        findings: [found('size', '58.0', 59)],
+        ...disk(61, 50),
+        findings: [found('size', '61.0', 62)],
       },
       { title: 'too full for a new volume', plan: rainbond, ...disk(100, 10), findings: [found('free', '10.0', 10)] },
     ],
@@ -174,7 +174,7 @@ describe('plan.storage.capacity', () => {
         title: 'Ubuntu’s default layout of a 100 GiB disk',
         template,
         facts: root(47.9, 38.6),
-        findings: warning(['node-1'], { problem: 'disk', mount: '/', found: 47, needed: 100, volumes: 5, dataGib: 9 }),
+        findings: warning(['node-1'], { problem: 'disk', mount: '/', found: 47, needed: 100, volumes: 4, dataGib: 9 }),
       },
       {
         title: 'the minimum disk without over-provisioning',

@@ -127,7 +127,7 @@ test('Rainbond installs after the storage test and uses the class for shared cla
   expect(of('longhorn')?.needs).toEqual(expect.arrayContaining(['longhorn-host/node-1', 'longhorn-host/node-3']));
   expect(of('rainbond-claims')?.needs).toContain('nfs-proof/node-1');
   const claims = of('rainbond-claims')?.files[0]?.content ?? '';
-  expect(claims.match(/accessModes: \[ReadWriteMany\]\n {2}storageClassName: "longhorn"/g)).toHaveLength(2);
+  expect(claims.match(/accessModes: \[ReadWriteMany\]\n {2}storageClassName: "longhorn"/g)).toHaveLength(3);
 });
 
 test('rejects a bundle without the Longhorn manifest and an unsafe class name', () => {

@@ -1,12 +1,13 @@
 import { isVirtual } from '@/lib/modules/entry/of-plan';
 import { needsOf } from '@/lib/modules/needs-of-plan';
 import { rainbondOf, traitsOf } from '@/lib/modules/of-plan';
+import { sharesPackages } from '../../rainbond/uploaded-packages';
 import type { Plan } from '../../schema';
 import { schedulable, withRole } from '../holders';
 import type { Capability, CapabilityId, Requirement } from '../requirement';
 import { detachSeconds, longhornSeconds } from '../times';
 import { pinned, replicated, statefulPodRequirement } from './pods';
-import { queueReplicas, rainbondReplicas } from './replicas';
+import { hasSingleApi, queueReplicas, rainbondReplicas } from './replicas';
 import { require } from './require';
 import { volumePlacementOf } from './volumes';
 
@@ -18,7 +19,7 @@ export function builds(plan: Plan): Capability {
       require('builds.builders', 'builder', withRole(plan, 'build'), 1),
       ...regionComponents(plan),
     ],
-    needs: ['kubernetes-api', 'registry', 'database', ...etcdNeeds(plan)],
+    needs: ['kubernetes-api', 'registry', 'database', ...storageNeeds(plan)],
     hampered: [],
   };
 }
@@ -30,15 +31,17 @@ export function builds(plan: Plan): Capability {
 function regionComponents(plan: Plan): Requirement[] {
   const hosts = schedulable(plan);
   return [
-    replicated(plan, 'rainbond.api', 'region-api', hosts, rainbondReplicas(plan)),
+    replicated(plan, 'rainbond.api', 'region-api', hosts, hasSingleApi(plan) ? 1 : rainbondReplicas(plan)),
     replicated(plan, 'rainbond.queue', 'message-queue', hosts, queueReplicas(plan)),
     // The Kubernetes etcd is already a dependency, so only Rainbond's etcd adds requirements.
     ...(rainbondOf(plan).etcd ? needsOf(plan, 'etcd') : []),
   ];
 }
 
-function etcdNeeds({ rainbond, etcd }: Plan): CapabilityId[] {
-  return 'enableHA' in rainbond && rainbond.enableHA && etcd.kind === 'built-in' ? ['storage-io'] : [];
+function storageNeeds(plan: Plan): CapabilityId[] {
+  const { rainbond, etcd } = plan;
+  const etcdOnStorage = 'enableHA' in rainbond && rainbond.enableHA && etcd.kind === 'built-in';
+  return etcdOnStorage || sharesPackages(plan) ? ['storage-io'] : [];
 }
 
 export function registry(plan: Plan): Capability {

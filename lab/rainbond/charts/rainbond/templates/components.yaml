@@ -20,6 +20,12 @@ metadata:
   namespace: {{ $.Release.Namespace }}
   labels: {belongTo: rainbond-operator, creator: Rainbond, name: {{ $name }}}
 spec:
+  {{- if eq $name "rbd-chaos" }}{{/* Upstream mounts containerd's folder here, which the stand-in doesn't use. */}}
+  volumeMounts:
+  - {name: containerdsock, mountPath: /run/containerd}
+  volumes:
+  - {name: containerdsock, emptyDir: {}}
+  {{- end }}
   image: {{ $i | quote }}
   imagePullPolicy: {{ $c.imagePullPolicy }}
   priorityComponent: {{ has $name (list "rbd-gateway" "rbd-hub" "rbd-db" "local-path-provisioner" "minio") }}
