@@ -15,13 +15,8 @@ clean_up() {
 trap clean_up EXIT
 cd "$folder"
 cat > archive
-mkdir files
-tar -xf archive -C files
-# Without these files, containerd creates a Docker manifest. Registry 2.6 doesn't accept OCI manifests.
-rm -f files/{oci-layout,index.json}
-tar -cf archive -C files .
 images import --local --no-unpack --compress-blobs archive
 mapfile -t names < <(images ls -q)
 [ "${#names[@]}" = 1 ] || { echo "The archive has ${#names[@]} named images instead of one. Create it with: docker save -o FILE postgres:17" >&2; exit 1; }
 login=$(kubectl -n rbd-system get rainbondcluster rainbondcluster -o 'jsonpath={.spec.imageHub.username}:{.spec.imageHub.password}')
-images push --local --hosts-dir /etc/containerd/certs.d --user "${login#:}" "$image" "${names[0]}"
+images push --local --platform linux --hosts-dir /etc/containerd/certs.d --user "${login#:}" "$image" "${names[0]}"

@@ -20,12 +20,10 @@ export function firstImage(plan: Plan) {
     offline: (internetAccessOf(plan) ?? assumedInternetAccess(plan)).kind === 'none',
     save: [`docker pull ${example}`, `docker save -o image.tar ${example}`],
     push: [
-      // Docker 25 and later save OCI manifests, which registry 2.6 rejects. Without oci-layout, containerd creates a
-      // Docker manifest instead.
-      'mkdir -p image-files && tar -xf image.tar -C image-files --exclude oci-layout',
-      `tar -cf - -C image-files . | ${ctr} import --local --compress-blobs -`,
+      `${ctr} import --local --compress-blobs image.tar`,
       ...(external ? [] : [showPassword]),
-      `${ctr} push --local --hosts-dir /etc/containerd/certs.d${login} ${quote(name)} docker.io/library/${example}`,
+      // Docker may save an index that names absent architectures. `linux` selects the host's.
+      `${ctr} push --local --platform linux --hosts-dir /etc/containerd/certs.d${login} ${quote(name)} docker.io/library/${example}`,
     ],
   };
 }
