@@ -38,7 +38,7 @@ describe('impact of each host failure', () => {
       'etcd-quorum': 'degraded degraded degraded',
       'application-entry': 'degraded passed passed',
       scheduling: 'degraded degraded degraded',
-      builds: 'degraded degraded degraded',
+      builds: 'degraded failed degraded',
       'storage-io': 'passed failed passed',
       registry: 'passed passed passed',
       database: 'passed passed passed',
@@ -46,7 +46,7 @@ describe('impact of each host failure', () => {
       uploads: 'failed failed failed',
     });
     const builds = lossTable(plan).find(({ id }) => id === 'builds');
-    expect(builds?.cells.map(({ pauseSeconds }) => pauseSeconds)).toEqual([387, 387, 387]);
+    expect(builds?.cells.map(({ pauseSeconds }) => pauseSeconds)).toEqual([387, undefined, 387]);
   });
 
   test('includes a row for Slipway when it runs on one of the plan’s hosts', () => {

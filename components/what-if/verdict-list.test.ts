@@ -12,10 +12,10 @@ it('sorts simulation results by severity and preserves the order of ties', () =>
   const sorted = worstFirst(verdicts);
   expect(sorted.slice(0, 5).map(({ capability, state }) => `${capability} ${state}`)).toEqual([
     'storage-data data-lost',
+    'builds down',
     'storage-io down',
     'rainbond-console down',
     'uploads down',
-    'builds down',
   ]);
   expect(sorted).toHaveLength(verdicts.length);
 });

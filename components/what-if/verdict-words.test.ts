@@ -13,8 +13,8 @@ const t = strictTranslator('en', availability);
 const plan = buildPlan(['all', 'all nfs', 'all'], { ...outside, storage: { kind: 'nfs-server' } });
 const model = modelOf(plan);
 
-function verdictOf(capability: CapabilityId, from = model) {
-  const verdicts = assess(from, failureFrom(from, { mode: 'lost', parts: ['host:1'] }));
+function verdictOf(capability: CapabilityId, from = model, host = 'host:1') {
+  const verdicts = assess(from, failureFrom(from, { mode: 'lost', parts: [host] }));
   const found = verdicts.find((verdict) => verdict.capability === capability);
   if (!found) throw new Error(capability);
   return found;
@@ -23,13 +23,15 @@ function verdictOf(capability: CapabilityId, from = model) {
 it('shows counts for the most affected component, or for the main component if none is affected', () => {
   expect(formatVerdictCounts(t, model, verdictOf('storage-io'))).toBe('0 of 1 NFS servers');
   expect(formatVerdictCounts(t, model, verdictOf('application-entry'))).toBe('2 of 3 gateways');
-  expect(formatVerdictCounts(t, model, verdictOf('builds'))).toBe('2 of 3 hosts can run the message queue');
+  expect(formatVerdictCounts(t, model, verdictOf('builds', model, 'host:2'))).toBe(
+    '2 of 3 hosts can run the message queue',
+  );
 });
 
 it('shows declared availability instead of a recovery time for external services', () => {
   expect(formatVerdictCounts(t, model, verdictOf('registry'))).toBe('depends on the registry, as declared');
   expect(formatVerdictRecovery(t, model, verdictOf('registry'))).toBe('as declared');
-  expect(formatVerdictRecovery(t, model, verdictOf('builds'))).toBe('350–387 s');
+  expect(formatVerdictRecovery(t, model, verdictOf('builds', model, 'host:2'))).toBe('350–387 s');
   expect(formatVerdictRecovery(t, model, verdictOf('kubernetes-api'))).toBe('no outage');
   expect(formatVerdictRecovery(t, model, verdictOf('storage-data'))).toBe('no automatic recovery');
 });

@@ -84,7 +84,7 @@ test('clicking a host simulates its failure and explains the impact', async () =
   const chain = page.getByRole('list', { name: 'How the failure affects this capability' });
   await expect(chain.getByRole('listitem')).toHaveText(['node-2', 'NFS server', 'stored data']);
   await expect(page.getByRole('link', { name: 'nfs(5), hard mounts' })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Timeline' }).getByRole('listitem')).toHaveCount(6);
+  await expect(page.getByRole('region', { name: 'Timeline' }).getByRole('listitem')).toHaveCount(5);
 });
 
 test('supports failing hosts, expanding results and exiting by keyboard', async () => {

@@ -33,6 +33,7 @@ describe('availability assessment details', () => {
     expect(verdict(single, 'rainbond-console', ['host:1']).affected).toMatchObject([
       { rule: 'storage.nfs.single', state: 'down', via: 'storage-io' },
       { rule: 'rainbond.queue', state: 'down', certain: false, back: { kind: 'seconds' } },
+      { rule: 'rainbond.api', state: 'down', certain: false, back: { kind: 'seconds' } },
     ]);
   });
 

@@ -19,7 +19,7 @@ test('lists the criteria behind an availability grade', () => {
     'C',
     'Nothing is missing',
     'Kubernetes survives losing any 1 of 3 hosts',
-    'storage, console may stop if you lose node-2',
+    'builds, storage, console may stop if you lose node-2',
     'No copy of stored data outside node-2',
     'Failure domains can’t be assessed: 3 hosts aren’t in a domain',
     'Survives 0 of 3 two-host failures',

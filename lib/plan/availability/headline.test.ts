@@ -18,7 +18,7 @@ test('summarises a plan with a headline and an explanation', () => {
   expect(english(buildPlan(['all', 'all', 'all']))).toEqual(['Survives losing any 1 of 3 hosts', '']);
   expect(english(buildPlan(['all', 'all nfs', 'all'], nfs))).toEqual([
     'Survives losing any one of 2 hosts (out of 3), but not node-2',
-    'storage, console stop if you lose node-2',
+    'builds, storage, console stop if you lose node-2',
   ]);
   expect(english(buildPlan(['all', 'all']))).toEqual(['Can’t tolerate a host failure', '']);
   expect(english(buildPlan([]))).toEqual(['No hosts yet', '']);

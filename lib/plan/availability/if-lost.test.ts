@@ -15,7 +15,7 @@ test('impact of a single host failure', () => {
   const plan = buildPlan(['all', 'all nfs', 'all'], { ...outside, storage: { kind: 'nfs-server' } });
   expect(cards(plan)).toEqual([
     'If lost: uploads may stop',
-    'If lost: storage, console and 1 more stop',
+    'If lost: storage, console and 2 more stop',
     'If lost: uploads may stop',
   ]);
 });

@@ -11,9 +11,9 @@ const lines = (plan: Parameters<typeof modelOf>[0]) =>
 test('lists Kubernetes, etcd quorum, and a single NFS server with its dependents', () => {
   const plan = buildPlan(['all', 'all nfs', 'all'], { ...outside, storage: { kind: 'nfs-server' } });
   expect(lines(plan)).toEqual([
-    'survives | kubernetes-api | 1 | application-entry scheduling builds',
+    'survives | kubernetes-api | 1 | application-entry scheduling',
     'quorum | etcd-quorum | 1 | ',
-    'point | storage-io | host:1 | rainbond-console',
+    'point | storage-io | host:1 | builds rainbond-console',
   ]);
 });
 

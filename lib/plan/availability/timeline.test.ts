@@ -16,11 +16,10 @@ function told(holders: string[], mode?: FailureMode, of = plan): string[] {
 
 test('lists the events after the NFS host is destroyed', () => {
   expect(told(['host:1'], 'lost')).toEqual([
-    '0 hosts-fail host:1 storage-io storage-data rainbond-console uploads',
+    '0 hosts-fail host:1 builds storage-io storage-data rainbond-console uploads',
     '50 not-ready host:1',
     '350 evicted host:0 host:2',
-    '350-387 back builds',
-    'no end stays-down storage-io rainbond-console uploads',
+    'no end stays-down builds storage-io rainbond-console uploads',
     'no end data-lost storage-data',
   ]);
 });

@@ -309,7 +309,15 @@ describe('plan.rainbond.single', () => {
           plan.database = { kind: 'built-in' };
           Object.assign(plan.rainbond, { sharedVolumes: false, consoleReplicas: 1 });
         }),
-        findings: once(1, 'console pinned', 'mq', 'api', 'monitor pinned waits', 'minio pinned waits', 'db pinned waits'),
+        findings: once(
+          1,
+          'console pinned',
+          'mq',
+          'api',
+          'monitor pinned waits',
+          'minio pinned waits',
+          'db pinned waits',
+        ),
       },
       {
         title: '5.17 with enableHA',

@@ -61,7 +61,16 @@ describe('plan.update', () => {
     [
       'Rainbond 5.17',
       (plan) => Object.assign(plan, { rainbond: rainbondSchema.parse({ kind: '5.17' }) }),
-      ['console_https', 'new_volumes', 'gateway_failover', 'builds', 'rainbond_plugins', 'build_cache', 'single_api', 'shared_packages'],
+      [
+        'console_https',
+        'new_volumes',
+        'gateway_failover',
+        'builds',
+        'rainbond_plugins',
+        'build_cache',
+        'single_api',
+        'shared_packages',
+      ],
     ],
     [
       'no admission policies',

@@ -28,10 +28,7 @@ const sedJson = (value: unknown): string => JSON.stringify(value).replace(/[\\&/
 
 /** Builds a sed replacement that appends fields below the matched line. Capture group 1 is the line's indentation. */
 const andBelow = (fields: object): string =>
-  Object.entries(fields).reduce(
-    (text, [key, value]) => `${text}\\n\\1${key}: ${sedJson(value)}`,
-    '&',
-  );
+  Object.entries(fields).reduce((text, [key, value]) => `${text}\\n\\1${key}: ${sedJson(value)}`, '&');
 
 /** A sed address for a component's lines, up to its replica count. */
 const linesOf = (name: string): string => `/^ *name: ${name} *$/,/^ *replicas:/`;
@@ -89,7 +86,14 @@ const gatewayEdits = [
  * - APISIX's timeouts and key ring.
  * - Extra component fields (component-fields.ts) and replica counts.
  */
-export function manifestEdits({ domainSuffix, oneRegistry, oneApi, fields = {}, operators = 1, apisix }: Edits): string {
+export function manifestEdits({
+  domainSuffix,
+  oneRegistry,
+  oneApi,
+  fields = {},
+  operators = 1,
+  apisix,
+}: Edits): string {
   const single = [...(oneRegistry ? ['rbd-hub'] : []), ...(oneApi ? ['rbd-api'] : [])];
   const domain = domainSuffix === '' ? [] : [`s/^( *suffixHTTPHost:) ""$/\\1 "${domainSuffix}"/`];
   const components = Object.entries(fields).flatMap(([name, own]) => componentEdits(name, own));

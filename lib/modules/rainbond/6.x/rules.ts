@@ -5,7 +5,13 @@ import { usesSingleNodeVolumes } from '@/lib/plan/rainbond/attached-volumes';
 import { rainbondClaims } from '@/lib/plan/rainbond/rainbond-claims';
 import { rule } from '@/lib/plan/rule';
 import { hostsWithRole } from '@/lib/plan/schema';
-import { planBuildsMirrors, planBuildsPackages, planBuildsPolicy, planBuildsProxy, planBuildsRegistry } from './build-rules';
+import {
+  planBuildsMirrors,
+  planBuildsPackages,
+  planBuildsPolicy,
+  planBuildsProxy,
+  planBuildsRegistry,
+} from './build-rules';
 import { planRainbondHttps, planRainbondReports, planRainbondSetup, planRainbondWebhooks } from './console-rules';
 import { planRainbondPreload, planRainbondPreloaded, planRainbondRuntimes } from './preload-rules';
 

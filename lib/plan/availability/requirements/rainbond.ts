@@ -31,8 +31,8 @@ export function builds(plan: Plan): Capability {
 function regionComponents(plan: Plan): Requirement[] {
   const hosts = schedulable(plan);
   return [
-    replicated(plan, 'rainbond.api', 'region-api', hosts, hasSingleApi(plan) ? 1 : rainbondReplicas(plan)),
     replicated(plan, 'rainbond.queue', 'message-queue', hosts, queueReplicas(plan)),
+    replicated(plan, 'rainbond.api', 'region-api', hosts, hasSingleApi(plan) ? 1 : rainbondReplicas(plan)),
     // The Kubernetes etcd is already a dependency, so only Rainbond's etcd adds requirements.
     ...(rainbondOf(plan).etcd ? needsOf(plan, 'etcd') : []),
   ];
