@@ -15,10 +15,11 @@ async function cluster(files: string[], second = 'b ready=True rbd-packages') {
     utimesSync(dirname(`${root}/${file}`), index, index);
   }
   const values = { claim: 'rbd-packages', shared_folder: `${root}/shared`, host_folder: '.' };
-  const script = `kubectl() { if [ "$3" = get ]; then echo 'a ready=True rbd-packages\n${second}'; else (cd "$4" && "\${@:8}"); fi; }
+  const script = `set -Eeuo pipefail
+kubectl() { if [ "$3" = get ]; then echo 'a ready=True rbd-packages\n${second}'; else (cd "$4" && "\${@:8}"); fi; }
 ${scriptFile('lib/runbook/rainbond/packages.sh', values)}`;
   return {
-    run: (command: string) => spawnSync('bash', ['-Eeuc', `${script}\n${command}`], { cwd: root, encoding: 'utf8' }),
+    run: (command: string) => spawnSync('bash', ['-c', `${script}\n${command}`], { cwd: root, encoding: 'utf8' }),
     find: (pattern: string) => globSync(pattern, { cwd: root }).sort(),
   };
 }

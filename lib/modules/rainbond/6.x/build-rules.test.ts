@@ -145,7 +145,9 @@ describe('plan.builds.packages', () => {
   const without = (role: string) => (plan: Plan) => {
     for (const host of plan.hosts.slice(1)) host.roles = host.roles.filter((each) => each !== role);
   };
-  const found = (problem: string) => [{ severity: 'warn' as const, values: { problem, builders: 3 } }];
+  const found = (problem: string) => [
+    { severity: 'warn' as const, path: 'rainbond.sharedVolumes', values: { problem, builders: 3 } },
+  ];
   testRule(planBuildsPackages, {
     accepted: [
       { title: 'shared storage', plan: access(none) },
