@@ -108,7 +108,7 @@ test('otherClusters excludes the given plan’s own cluster', async () => {
 test('components stay at their installed versions unless the plan specifies a version', async () => {
   const installed = await installedBy({ plan, state: 'succeeded', releases: { containerd: '2.2.1', runc: '1.3.0' } });
   const edited = { ...plan, kubernetes: { ...plan.kubernetes, components: { runc: '1.4.0' } } };
-  const { components } = (await withPinnedReleases(edited, installed)).kubernetes;
+  const { components } = withPinnedReleases(edited, installed).kubernetes;
   expect(components).toMatchObject({ containerd: '2.2.1', runc: '1.4.0' });
 });
 

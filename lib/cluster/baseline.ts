@@ -4,9 +4,9 @@ import type { Step } from '@/lib/runbook/runbook';
 import { clusterCreationRunFilter } from '@/lib/store/cluster-proof';
 import { db } from '@/lib/store/db';
 import { pool } from '@/lib/store/pool';
+import { loadHistory } from './history/load-history';
+import { isInstall, type PastRun, reached, runsSince } from './history/past-run';
 import { type Installed, loadInstalledState } from './installed';
-
-const creation = { actions: ['kubeadm-init'], acted: true };
 
 function networkOf({ kubernetes }: Plan) {
   const { podCidr, serviceCidr, nodeCidrMaskSize, clusterDomain, flannelBackend, vxlanPort } = kubernetes;
@@ -18,7 +18,7 @@ function networkOf({ kubernetes }: Plan) {
  * already applied. Null if no control plane was created.
  */
 export async function partialBaseline(planId: string, plan: Plan): Promise<Plan | null> {
-  const created = await newestInstall({ planId, number: 2 ** 31 - 1 }, creation);
+  const created = creationPlan(runsSince(await loadHistory(planId), 'no-cluster'));
   if (!created) return null;
   const { encryptSecrets, reserveMemory, overrides } = created.kubernetes;
   return {
@@ -32,22 +32,19 @@ export async function partialBaseline(planId: string, plan: Plan): Promise<Plan 
  * Returns the baseline for plan edits: the latest install's plan, adjusted to the settings that were actually applied.
  */
 export async function baselineOf(installed: Installed): Promise<Plan> {
-  const { plan, state } = installed;
+  const { planId, plan, state } = installed;
+  const runs = runsSince(await loadHistory(planId), 'no-cluster').filter(({ number }) => number <= installed.number);
   // Use the CIDRs from the install that created the cluster: earlier releases accepted changes without applying them.
-  const kubernetes = { ...plan.kubernetes, ...networkOf((await newestInstall(installed, creation)) ?? plan) };
+  const kubernetes = { ...plan.kubernetes, ...networkOf(creationPlan(runs) ?? plan) };
   if (state === 'succeeded') return { ...plan, kubernetes };
 
   // Ignore services that an unfinished install never started, so that a wrong port or server can still be corrected.
   const platform = 'rainbond-components';
-  const [withStorage, withRainbond] = await Promise.all([
-    newestInstall(installed, { actions: ['nfs-proof', platform] }),
-    newestInstall(installed, { actions: [platform], undoneBy: ['uninstall-rainbond'] }),
-  ]);
+  const withStorage = newestInstall(runs, ['nfs-proof', platform]);
+  const withRainbond = newestInstall(runsSince(runs, 'no-rainbond'), [platform]);
   const working = withRainbond !== null && withRainbond.rainbond.kind !== 'none';
   // Until a migration has switched Rainbond over, its data is still in the old database.
-  const withDatabase = await newestInstall(installed, {
-    actions: [working ? 'mysql-migrate-switch' : 'mysql-databases', platform],
-  });
+  const withDatabase = newestInstall(runs, [working ? 'mysql-migrate-switch' : 'mysql-databases', platform]);
   return {
     ...plan,
     kubernetes,
@@ -59,24 +56,21 @@ export async function baselineOf(installed: Installed): Promise<Plan> {
   };
 }
 
-/** The plan of the latest install that completed one of these steps. With `acted`, the step must have made changes. */
-async function newestInstall(
-  { planId, number }: Pick<Installed, 'planId' | 'number'>,
-  { actions, acted = false, undoneBy = [] }: { actions: string[]; acted?: boolean; undoneBy?: string[] },
-): Promise<Plan | null> {
-  const { rows } = await pool().query<{ document: unknown }>(
-    `SELECT revision.document FROM run
-       JOIN plan_revision revision ON revision.plan_id = run.plan_id AND revision.number = run.plan_revision
-     WHERE run.plan_id = $1 AND run.kind IN ('install', 'restore-platform') AND run.number <= $2
-       AND run.number > (SELECT coalesce(max(number), 0) FROM run
-         WHERE plan_id = $1 AND number < $2 AND kind = ANY($4) AND state = 'succeeded')
-       AND ((run.state = 'succeeded' AND NOT $5) OR EXISTS (SELECT 1 FROM attempt WHERE run_id = run.id
-         AND (state = 'succeeded' OR (state = 'satisfied' AND NOT $5)) AND split_part(step_id, '/', 1) = ANY($3)))
-     ORDER BY run.number DESC LIMIT 1`,
-    [planId, number, actions, ['reset', ...undoneBy], acted],
-  );
-  return rows[0] ? migratePlan(rows[0].document) : null;
+/** The plan of the latest install that completed one of these steps. */
+function newestInstall(runs: PastRun[], actions: string[]): Plan | null {
+  return planOf(runs.findLast((run) => isInstall(run) && reached(run, actions)));
 }
+
+/** The plan of the latest install in which kubeadm created the cluster. */
+function creationPlan(runs: PastRun[]): Plan | null {
+  return planOf(
+    runs.findLast(({ attempts }) =>
+      attempts.some(({ action, state }) => action === 'kubeadm-init' && state === 'succeeded'),
+    ),
+  );
+}
+
+const planOf = (run: PastRun | undefined): Plan | null => (run ? migratePlan(run.document) : null);
 
 /** The installed state of every other plan that has a cluster. */
 export async function otherClusters(planId: string): Promise<Plan[]> {

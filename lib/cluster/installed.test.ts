@@ -10,7 +10,6 @@ import { seal } from '@/lib/store/seal';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { loadInstalledState, madeCluster } from './installed';
 import { rainbondLogin } from './rainbond-login';
-import { removedAsLost } from './removed-as-lost';
 
 let database: TestDatabase;
 beforeAll(async () => {
@@ -118,7 +117,7 @@ it('retains a removed host’s settings only if the host was removed as lost', a
       JSON.stringify({ removes: [plan.hosts[at]?.name], steps: [{ action: 'remove-cordon' }, { action, id: 'a' }] }),
     ]);
   const installed = await loadInstalledState(planId);
-  expect(installed && (await removedAsLost(installed))).toEqual(plan.hosts.slice(0, 1));
+  expect(installed?.lost).toEqual(plan.hosts.slice(0, 1));
 });
 
 it('omits removed hosts until the next install', async () => {
@@ -159,12 +158,23 @@ it('uses the Kubernetes version of the last upgrade until the next install', asy
   await upgrade(4, 'v1.37.3');
   expect(await loadInstalledState(planId)).toMatchObject({
     number: 1,
-    upgradedTo: { kubernetes: 'v1.37.3' },
     removed: [],
   });
   expect(await version()).toBe('v1.37.3');
   await run(planId, 5, 'install', 'succeeded');
   expect(await version()).toBe(made);
+});
+
+it('uses the Kubernetes version that an etcd restore recorded', async () => {
+  const planId = await newPlan();
+  await run(planId, 1, 'install', 'succeeded');
+  const id = await run(planId, 2, 'restore-etcd', 'succeeded', false);
+  await database.pool.query('UPDATE run SET runbook = $2 WHERE id = $1', [id, { restoresTo: 0 }]);
+  await database.pool.query(
+    `INSERT INTO run_value (run_id, key, sealed, secret) VALUES ($1, 'output:restored-on', $2, false)`,
+    [id, seal('v1.35.4')],
+  );
+  expect((await loadInstalledState(planId))?.plan.kubernetes.version).toBe('v1.35.4');
 });
 
 it('combines the versions from separate Rainbond and Kubernetes upgrades', async () => {

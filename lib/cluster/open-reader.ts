@@ -60,8 +60,8 @@ export async function madeBy(planId: string): Promise<string | null> {
   return installed && runsOf(installed);
 }
 
-const runsOf = ({ runId, uninstalledBy, removed, upgradedTo, fixes, maintenance }: Installed): string =>
-  [runId, uninstalledBy ?? '', JSON.stringify([upgradedTo, fixes, maintenance]), ...removed].join(' ');
+const runsOf = ({ runId, uninstalledBy, removed, plan, fixes, maintenance }: Installed): string =>
+  [runId, uninstalledBy ?? '', JSON.stringify([plan, fixes, maintenance]), ...removed].join(' ');
 
 /**
  * Runs `work` with an API client tunnelled through any reachable control plane; null if no cluster is installed.

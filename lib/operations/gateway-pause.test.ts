@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { withoutHost } from '@/lib/plan/hosts/without-host';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { describeGatewayDowntime } from './gateway-pause';
-import { withRelease } from './upgrade-rainbond/releases';
 
 const withGateways = (release: string) =>
   withRelease(

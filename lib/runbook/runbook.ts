@@ -207,6 +207,8 @@ export const runbookSchema = z.object({
   longhorn: z.string().optional(),
   /** Releases of containerd and the other components in an install. Later runs keep them. */
   releases: z.record(z.string(), z.string()).optional(),
+  /** The new versions of containerd, runc or flannel. Recorded in the plan on success. */
+  components: z.record(z.string(), z.string()).optional(),
   /** The `installFixes` that this install applies. */
   fixes: z.array(z.string()).optional(),
   /** For an etcd restore, the snapshot time in milliseconds since the epoch. */

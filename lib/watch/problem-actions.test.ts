@@ -13,8 +13,9 @@ import { addressOf, readForm } from '@/lib/operations/operation';
 import { prepare } from '@/lib/operations/prepare';
 import { operationNames, operations } from '@/lib/operations/registry';
 import type { SiteState } from '@/lib/operations/testing/fake-site';
-import { withRelease } from '@/lib/operations/upgrade-rainbond/releases';
 import type { BundleIndex } from '@/lib/plan/images/bundle-index';
+import { componentReleases } from '@/lib/plan/releases/component-releases';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import { sampleBundle, sampleFactsOf, samplePlan, withRainbond } from '@/lib/plan/samples';
 import { databaseSchema, registrySchema, storageSchema } from '@/lib/plan/schema';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
@@ -306,7 +307,8 @@ async function problemsIn(given: State) {
     revision: 1,
     state: 'succeeded',
     removed: [],
-    upgradedTo: {},
+    lost: [],
+    releases: componentReleases,
     uninstalledBy: null,
     fixes: null,
     startedAt: 0,

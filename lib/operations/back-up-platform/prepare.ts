@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { loadInstalledState } from '@/lib/cluster/installed';
+import { askCluster } from '@/lib/cluster/open-reader';
 import { withPinnedReleases } from '@/lib/cluster/pinned-releases';
 import type { Plan } from '@/lib/plan/schema';
 import { backupSettings } from '@/lib/recovery/settings';
@@ -15,7 +16,6 @@ import { nameOf } from '../volumes/steps';
 import { compilePlatformBackup, dumpedDatabase, type PlatformBackupOptions } from './compile';
 import type { backUpPlatform } from './operation';
 import { retentionOf } from './retention';
-import { withRunningRelease } from './running-release';
 
 export async function preparePlatformBackup(
   planId: string,
@@ -24,7 +24,7 @@ export async function preparePlatformBackup(
   const found = await loadKubeadmCluster(planId);
   if (found.refusal) return { ...found.refusal, form: asked };
   const { revision } = found;
-  const plan = await withPinnedReleases(found.plan, await loadInstalledState(planId));
+  const plan = withPinnedReleases(found.plan, await loadInstalledState(planId));
   // Half-restored data must not become the newest backup.
   const restoring = await unfinishedRestore(planId);
   if (restoring !== null) return { plan, revision, form: asked, ...refusal('restoring', { number: restoring }) };
@@ -34,10 +34,22 @@ export async function preparePlatformBackup(
   const look = target && (await inspectVolumes(planId));
   if (look && 'problem' in look) return { ...known, ...refusal('unreadable', look) };
   const remote = target && look ? { location: locationOf(target), ...look } : null;
-  const rainbond = remote && plan.rainbond.kind !== 'none' ? await readRainbond(planId) : null;
-  const saved = withRunningRelease(plan, rainbond?.ok ? rainbond.look.running : null);
+  const saved = remote ? await withRunningVersions(planId, plan) : plan;
   const order = { plan: saved, host, remote, keep: await retentionOf(planId) };
   return { ...known, runbook: compilePlatformBackup(order), sections: async () => sectionsOf(order) };
+}
+
+/** A backup can be restored only onto the versions that wrote it, which may have been changed outside Slipway. */
+async function withRunningVersions(planId: string, plan: Plan): Promise<Plan> {
+  const [server, rainbond] = await Promise.all([
+    askCluster(planId, (api) => api.get<{ gitVersion?: string }>('/version')).catch(() => null),
+    plan.rainbond.kind === 'none' ? null : readRainbond(planId),
+  ]);
+  const installed = await loadInstalledState(planId, {
+    kubernetes: server?.gitVersion ? [server.gitVersion] : [],
+    rainbond: rainbond?.ok && rainbond.look.running ? [rainbond.look.running.newest] : [],
+  });
+  return withPinnedReleases(installed?.plan ?? plan, installed);
 }
 
 const lines = (...texts: (string | false)[]): ReviewMessage[] => texts.flatMap((text) => (text ? [{ text }] : []));

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { HostError } from '@/lib/hosts/error';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
-import { withRelease } from '../upgrade-rainbond/releases';
 import { findRequiredUpgrade } from './beyond-install';
 
 const known = vi.hoisted(() => ({

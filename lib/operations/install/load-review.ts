@@ -60,8 +60,8 @@ export type Review = {
 export async function loadReview(planId: string, unsaved?: Plan): Promise<Review> {
   const stored = { ...(await getPlan(planId)), ...(unsaved && { document: unsaved }) };
   const cluster = await loadInstalledState(planId);
-  const plan = await withPinnedReleases(stored.document, cluster);
-  const before = cluster && (await withPinnedReleases(cluster.plan, cluster));
+  const plan = withPinnedReleases(stored.document, cluster);
+  const before = cluster && withPinnedReleases(cluster.plan, cluster);
   const installed = await (before ? baselineOf({ ...cluster, plan: before }) : partialBaseline(planId, plan));
   const [facts, bundle, report, credentials, beyond, others] = await Promise.all([
     factsOf(plan.hosts),

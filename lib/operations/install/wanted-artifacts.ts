@@ -81,7 +81,7 @@ export async function getArtifactSearch(planId: string, begin: boolean): Promise
 }
 
 async function search(planId: string): Promise<ArtifactSearch> {
-  const plan = await withPinnedReleases((await getPlan(planId)).document, await loadInstalledState(planId));
+  const plan = withPinnedReleases((await getPlan(planId)).document, await loadInstalledState(planId));
   const list = artifactsToDownload(plan, await factsOf(plan.hosts));
   if (!list) return { state: 'found' };
   try {

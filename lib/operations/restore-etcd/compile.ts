@@ -3,6 +3,7 @@ import { firstControlPlane } from '@/lib/plan/hosts/helm-host';
 import { etcdHostsOf, etcdMembers } from '@/lib/plan/kubernetes/etcd-layout';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { etcdFunctions } from '@/lib/runbook/health';
+import { restoredOnOutput } from '@/lib/runbook/kubernetes/version-output';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { file, type StepDraft, step, stepId, waitFor } from '@/lib/runbook/step';
 import { type ScriptParameters, scriptFile } from '@/lib/text/script-file';
@@ -144,6 +145,13 @@ etcd_votes ${member}`,
         verify: `${waitFor}
 wait_for 90 'the Kubernetes API' kubectl get --raw /readyz
 echo 'The cluster accepts reads and writes'`,
+        outputs: [
+          {
+            id: restoredOnOutput,
+            secret: false,
+            read: `grep -m 1 -oE 'kube-apiserver:v[0-9.]+' ${manifests}/kube-apiserver.yaml | grep -oE 'v[0-9.]+$' || echo unknown`,
+          },
+        ],
         deadlineSeconds: { act: 600 },
         estimateSeconds: 15,
       }),

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import { planSchema } from '@/lib/plan/schema';
 import type { Manifest } from '@/lib/recovery/manifest';
 import type { SavedObject } from '@/lib/recovery/objects';
@@ -9,7 +10,6 @@ import { createPlan, getPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import type { Review } from '../install/load-review';
 import { refusal } from '../prepared';
-import { withRelease } from '../upgrade-rainbond/releases';
 import { restorePlatform } from './operation';
 import { prepareRestoreFromReview } from './prepare';
 import { offersRestore } from './progress';

@@ -1,12 +1,12 @@
 import { releaseImages } from '@/lib/modules/rainbond/6.x/traits';
 import { imageName } from '@/lib/plan/images/rainbond-images';
 import { isAtLeast } from '@/lib/plan/releases/version';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import type { Plan } from '@/lib/plan/schema';
 import { isFailure } from '@/lib/recovery/failure';
 import type { Manifest } from '@/lib/recovery/manifest';
 import type { SavedObject } from '@/lib/recovery/objects';
 import type { Repository } from '@/lib/recovery/repository';
-import { withRelease } from '../upgrade-rainbond/releases';
 import { readObjects } from './saved-objects';
 
 /** Extracts the Rainbond release from an image reference or tag. */

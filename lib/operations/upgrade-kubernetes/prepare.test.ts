@@ -23,7 +23,6 @@ vi.mock('@/lib/cluster/installed', () => ({
   loadInstalledState: async () => known.installed,
   madeCluster: async () => ({ installed: known.installed, kubeconfig: '' }),
 }));
-vi.mock('@/lib/cluster/pinned-releases', () => ({ withPinnedReleases: async (plan: Plan) => plan }));
 vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: known.newest, revision: 4 }) }));
 vi.mock('@/lib/store/facts', () => ({ factsOf: async () => facts }));
 vi.mock('./look', () => ({ readCluster: async () => known.reading }));

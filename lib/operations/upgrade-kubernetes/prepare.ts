@@ -36,7 +36,7 @@ type Form = z.output<typeof upgradeKubernetes.form>;
 /** Uses the cluster's current state, and the bundle or mirrors of the latest plan revision. */
 export async function prepareUpgrade(planId: string, asked: Form): Promise<PreparedOperation> {
   const [{ document, revision }, installed] = await Promise.all([getPlan(planId), loadInstalledState(planId)]);
-  const newest = await withPinnedReleases(document, installed);
+  const newest = withPinnedReleases(document, installed);
   const refuse = (
     code: Refusal['code'],
     values: Refusal['values'] = {},

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { emptyBundle } from '@/lib/plan/images/bundle-index';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import { databaseSchema, type Plan } from '@/lib/plan/schema';
 import type { Step } from '@/lib/runbook/runbook';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
 import { compileRainbondUpgrade } from './compile';
-import { withRelease } from './releases';
 
 const { plan, facts } = goldenInput('upgrade-rainbond');
 const compiled = (change: Partial<Plan> = {}) => compileRainbondUpgrade({ ...plan, ...change }, facts, goldenBundle());

@@ -2,6 +2,7 @@ import { hasManagedMysql } from '@/lib/modules/database/in-cluster';
 import type { BundleIndex } from '@/lib/plan/images/bundle-index';
 import { platformImages } from '@/lib/plan/images/chart-images';
 import { registryHostOf } from '@/lib/plan/images/rainbond-images';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import { hostsWithRole, type Plan, type Rainbond } from '@/lib/plan/schema';
 import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Runbook } from '@/lib/runbook/runbook';
@@ -9,7 +10,6 @@ import { gatewayRestarts, hasRollingGatewayUpdate } from '../gateway-pause';
 import type { ReviewMessage, Section } from '../prepared';
 import { describeUpgradeArtifacts } from '../upgrade-kubernetes/judge';
 import type { RainbondPreUpgradeState } from './look';
-import { withRelease } from './releases';
 
 /** Reasons to refuse the upgrade. Messages: `operations.upgrade-rainbond.refused.<code>`. */
 export const refusalCodes = [

@@ -1,10 +1,10 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import { databaseSchema, type Plan, registrySchema } from '@/lib/plan/schema';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
 import type { RainbondPreUpgradeState } from './look';
 import { upgradeRainbond } from './operation';
 import { prepareRainbondUpgrade } from './prepare';
-import { withRelease } from './releases';
 
 const { plan: golden, facts } = goldenInput('upgrade-rainbond');
 const plan: Plan = { ...withRelease(golden, '6.9.2'), artifacts: { kind: 'bundle', folder: '/srv/bundle' } };

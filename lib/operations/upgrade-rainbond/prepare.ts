@@ -5,6 +5,7 @@ import { loadInstalledState } from '@/lib/cluster/installed';
 import { lineOf, onExistingCluster } from '@/lib/modules/of-plan';
 import { emptyBundle } from '@/lib/plan/images/bundle-index';
 import { releaseName } from '@/lib/plan/releases/rainbond-releases';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import { withVersions } from '@/lib/plan/releases/with-versions';
 import { CompileError } from '@/lib/runbook/compile-error';
 import { factsOf } from '@/lib/store/facts';
@@ -17,7 +18,7 @@ import { compileRainbondUpgrade } from './compile';
 import { type Refusal, risksOf, upgradeSections } from './judge';
 import { readRainbond } from './look';
 import type { upgradeRainbond } from './operation';
-import { availableReleases, nextReleases, withRelease } from './releases';
+import { availableReleases, nextReleases } from './releases';
 
 type Form = z.output<typeof upgradeRainbond.form>;
 

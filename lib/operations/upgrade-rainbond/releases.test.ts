@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import type { BundleIndex } from '@/lib/plan/images/bundle-index';
 import { releaseName } from '@/lib/plan/releases/rainbond-releases';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import type { Rainbond } from '@/lib/plan/schema';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
-import { availableReleases, nextReleases, withRelease } from './releases';
+import { availableReleases, nextReleases } from './releases';
 
 const { plan } = goldenInput('upgrade-rainbond');
 const rainbond = plan.rainbond as Rainbond;

@@ -1,22 +1,13 @@
 import { lineOf } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/images/bundle-index';
 import { chartSourceOf } from '@/lib/plan/rainbond/chart-source';
-import { isUnlistedRelease, releaseName, releaseOf, versionsByName } from '@/lib/plan/releases/rainbond-releases';
+import { isUnlistedRelease, releaseName, releaseOf } from '@/lib/plan/releases/rainbond-releases';
 import { isAtLeast } from '@/lib/plan/releases/version';
-import { withVersions } from '@/lib/plan/releases/with-versions';
+import { withRelease } from '@/lib/plan/releases/with-release';
 import type { Plan, Rainbond } from '@/lib/plan/schema';
 
 /** The running Rainbond releases, which differ between components during an unfinished upgrade. */
 export type RunningReleases = { oldest: string; newest: string };
-
-/**
- * Sets the plan's chart and images to a release. A plan already at that release is unchanged, which preserves custom
- * images.
- */
-export const withRelease = (plan: Plan, release: string): Plan =>
-  plan.rainbond.kind === 'none' || releaseName(plan.rainbond) === release
-    ? plan
-    : withVersions(plan, { rainbond: versionsByName(plan.rainbond.kind, release) });
 
 /**
  * @param bundle null if Slipway or the hosts download the artifacts.

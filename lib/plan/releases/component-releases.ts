@@ -16,6 +16,9 @@ export const componentReleases = {
 } as const;
 export type Component = keyof typeof componentReleases;
 
+/** The components whose running versions Slipway reads and patches. */
+export const patchableComponents = ['containerd', 'runc', 'flannel'] as const satisfies Component[];
+
 /** The plan's version of a component, or the default. */
 export const releaseFor = ({ kubernetes }: Plan, component: Component): string =>
   kubernetes.components?.[component] ?? componentReleases[component];

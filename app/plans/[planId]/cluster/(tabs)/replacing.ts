@@ -1,6 +1,5 @@
 import type { HostReplacementData } from '@/components/cluster/replacement-notice';
 import { allowed } from '@/lib/auth/permissions';
-import { removedAsLost } from '@/lib/cluster/removed-as-lost';
 import { distributionOf } from '@/lib/modules/of-plan';
 import { savePlanDocument } from '../../actions';
 import { loadCluster } from './load-cluster';
@@ -16,7 +15,7 @@ export async function loadHostReplacementData(
   if (!installed || !distributionOf(plan).made || !allowed(user, 'run:start') || !allowed(user, 'plan:write'))
     return null;
   return {
-    removed: await removedAsLost(installed),
+    removed: installed.lost,
     edited: { plan: stored.document, revision: stored.revision, save: savePlanDocument },
   };
 }
