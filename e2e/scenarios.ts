@@ -283,12 +283,12 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'upgrade-kubernetes',
-    about: 'the next minor version under writes',
+    about: 'the next minor version under writes, then a runc patch',
     command: spec('upgrade-kubernetes'),
     needs: ['next-kubernetes'],
     minutes: 13,
-    golden: ['upgrade-kubernetes'],
-    paths: [...operation('upgrade-kubernetes'), 'lib/plan/releases/*-releases.ts'],
+    golden: ['upgrade-kubernetes', 'patch-components'],
+    paths: [...operation('upgrade-kubernetes'), ...operation('patch-components'), 'lib/plan/releases/*-releases.ts'],
   },
   {
     name: 'interrupted',

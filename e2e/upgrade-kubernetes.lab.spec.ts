@@ -46,6 +46,25 @@ test('upgrades Kubernetes to the next minor version once the bundle contains it'
     expect(await lab.ssh(name, "sed -n 's/^ *image: //p' /etc/kubernetes/manifests/etcd.yaml")).toContain('etcd:3.7');
 });
 
+test('patches an older runc from the bundle', async () => {
+  const { facts, page } = cluster;
+  test.setTimeout(20 * 60_000);
+  const runc = '/usr/local/sbin/runc';
+  const versionOn = async (host: string) => /[\d.]+/.exec(await lab.ssh(host, `${runc} --version`))?.[0];
+  const bundled = await versionOn('node1');
+  // The lab builds only one runc, so a wrapper reports an older patch.
+  const older = bundled?.replace(/\d+$/, '0');
+  const wrapper = `#!/bin/sh\n[ "$1" = --version ] && echo runc version ${older} || exec ${runc}.real "$@"`;
+  for (const { name } of facts.hosts)
+    await lab.ssh(name, `cp ${runc}{,.real} && echo '${wrapper}' > ${runc}.old && chmod +x ${runc}.old && mv ${runc}{.old,}`);
+  await page.goto(`${planAddress(page)}/cluster/maintenance`);
+  await expect(page.getByText(`runc ${older}`)).toBeVisible({ timeout: 120_000 });
+  await page.getByRole('link', { name: 'Patch components…' }).click();
+  await startWithTypedName(page, 'Patch components…', 'lab', 'Patch lab');
+  await expectRunSuccess(page, page.getByText('The patches are installed'));
+  for (const { name } of facts.hosts) expect(await versionOn(name)).toBe(bundled);
+});
+
 test('the plan matches the upgraded cluster, and a later install succeeds', async () => {
   const { page } = cluster;
   await page.goto(`${planAddress(page)}/cluster`);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { htmlOf } from '@/components/ui/testing';
+import { componentReleases } from '@/lib/plan/releases/component-releases';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { ClusterHeader } from './cluster-header';
 import type { InstalledCluster } from './installed-cluster';
@@ -11,7 +12,7 @@ const page = async (over: Partial<InstalledCluster>) => {
     number: 3,
     state: 'succeeded' as const,
     revision: 1,
-    uninstalledBy: null,
+    releases: componentReleases, uninstalledBy: null,
     consoleUrl: null,
   };
   const installed = { ...run, plan: samplePlan((plan) => withRainbond(plan)), startedAt: 0, finishedAt: 724_000 };

@@ -1,3 +1,4 @@
+import type { Installed } from '@/lib/cluster/installed';
 import type { Plan } from '@/lib/plan/schema';
 import type { RunState } from '@/lib/runs/view';
 
@@ -10,6 +11,7 @@ export type InstalledCluster = {
   /** The plan as it was installed, and its revision. */
   plan: Plan;
   revision: number;
+  releases: Installed['releases'];
   /** Number of the run that later uninstalled Rainbond, if any. */
   uninstalledBy: number | null;
   /** Start time, in milliseconds since the epoch. */

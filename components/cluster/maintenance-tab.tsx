@@ -3,18 +3,17 @@ import { useTranslations } from 'next-intl';
 import type { ReactNode } from 'react';
 import { CardHead, SettingsCard } from '@/components/settings/settings-table';
 import { ClockTime } from '@/components/ui/clock-time';
-import { Mono } from '@/components/ui/mono';
 import type { OperationName } from '@/lib/operations/registry';
 import type { Schedules } from '@/lib/operations/schedules/names';
 import type { ClusterActions, ClusterRights } from './cluster-actions';
 import { DrillsCard, type ListedDrill } from './drills-card';
 import type { InstalledCluster } from './installed-cluster';
 import { useLiveCluster } from './live-cluster';
-import { ActionRow, DangerZone, isDestructiveOperation, OperationButton, OperationRow } from './operation-list';
+import { DangerZone, isDestructiveOperation, OperationButton, OperationRow } from './operation-list';
 import { ScheduleNotice } from './schedule-notice';
 import { SchedulesCard } from './schedules-card';
 import { SupportBundleCard } from './support-bundle';
-import { versionsOf } from './versions';
+import { upgradeOperations, VersionList } from './version-list';
 
 type Props = {
   planId: string;
@@ -30,28 +29,19 @@ type Props = {
 };
 
 /** These operations appear in their own cards; the others are listed under Repair. */
-const placed: OperationName[] = ['upgrade-kubernetes', 'upgrade-rainbond', 'renew-certificates', 'drill'];
+const placed: OperationName[] = [...Object.values(upgradeOperations), 'renew-certificates', 'drill'];
 
 export function MaintenanceTab({ planId, installed, rights, offered, schedules, drills, actions, access }: Props) {
-  const { view } = useLiveCluster();
   const button = (name: OperationName) => offered.includes(name) && <OperationButton {...{ planId, name }} />;
   const repairs = offered.filter((name) => !placed.includes(name) && !isDestructiveOperation(name));
-  const versions = installed && versionsOf(installed.plan, view);
   return (
     <>
       {schedules && <ScheduleNotice {...{ planId, schedules }} operation="renew-certificates" />}
       <div className="columns">
-        {versions && (
+        {installed && (
           <div className="stack">
             <Card name="versions">
-              <ActionRow title="Kubernetes" text={<Mono>{versions.kubernetes}</Mono>}>
-                {button('upgrade-kubernetes')}
-              </ActionRow>
-              {versions.rainbond && (
-                <ActionRow title="Rainbond" text={<Mono>{versions.rainbond}</Mono>}>
-                  {button('upgrade-rainbond')}
-                </ActionRow>
-              )}
+              <VersionList {...{ installed, button }} />
             </Card>
             <Certificates renew={button('renew-certificates')} />
             {schedules && (

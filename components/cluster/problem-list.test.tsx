@@ -3,6 +3,7 @@ import { htmlOf } from '@/components/ui/testing';
 import type { ApplicationSummary } from '@/lib/cluster/applications/component';
 import { disk, mysqlGroupSamplePlan, type Situation, sampleClusterView } from '@/lib/cluster/health/testing';
 import { successfulReading } from '@/lib/cluster/reading';
+import { componentReleases } from '@/lib/plan/releases/component-releases';
 import { LiveClusterContext } from './live-cluster';
 import { ProblemList } from './problem-list';
 
@@ -10,7 +11,7 @@ vi.mock('next/navigation', () => ({ useRouter: () => ({}) }));
 
 const installed = {
   ...{ runId: 'r', number: 1, state: 'succeeded' as const, plan: mysqlGroupSamplePlan, revision: 1 },
-  ...{ uninstalledBy: null, consoleUrl: null, startedAt: 0, finishedAt: 1 },
+  ...{ releases: componentReleases, uninstalledBy: null, consoleUrl: null, startedAt: 0, finishedAt: 1 },
 };
 type Shown = Situation & { applications?: ApplicationSummary };
 const viewOf = (situation: Shown) => {

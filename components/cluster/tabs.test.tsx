@@ -7,6 +7,7 @@ import { type OperationName, operationNames, operations } from '@/lib/operations
 import type { Schedules } from '@/lib/operations/schedules/names';
 import { mergeBackups } from '@/lib/operations/snapshots/backup-list';
 import type { Snapshots } from '@/lib/operations/snapshots/snapshots-of';
+import { componentReleases } from '@/lib/plan/releases/component-releases';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import { BackupsTab } from './backups-tab';
 import { ClusterShell } from './cluster-shell';
@@ -61,7 +62,7 @@ const overviewOf = (installed: InstalledCluster, language: 'en' | 'zh' = 'en') =
 const maintenanceOf = (offered: OperationName[], schedules: Schedules | null = null, language: 'en' | 'zh' = 'en') =>
   pageOf(
     finished,
-    <MaintenanceTab {...common} installed={finished} drills={[]} {...{ offered, schedules }} />,
+    <MaintenanceTab {...common} installed={{ ...finished, plan: samplePlan(() => {}, 'rainbond-three-hosts') }} drills={[]} {...{ offered, schedules }} />,
     language,
   );
 const backupsOf = (each: Snapshots, language: 'en' | 'zh' = 'en') =>
@@ -92,7 +93,7 @@ const backupsOf = (each: Snapshots, language: 'en' | 'zh' = 'en') =>
     language,
   );
 const failed: InstalledCluster = {
-  ...{ runId: 'r', number: 4, state: 'failed', plan, revision: 1, uninstalledBy: null, consoleUrl: null },
+  ...{ runId: 'r', number: 4, state: 'failed', plan, revision: 1, releases: componentReleases, uninstalledBy: null, consoleUrl: null },
   ...{ startedAt: now - day, finishedAt: now - day + 700_000 },
 };
 const finished: InstalledCluster = { ...failed, state: 'succeeded' };
@@ -191,6 +192,12 @@ test('the Maintenance tab lists each operation once, with destructive operations
     expect([count(daily), count(apart)], name).toEqual(operations[name].danger === 'destroys' ? [0, 1] : [1, 0]);
   }
   expect(offered).toEqual(expect.arrayContaining(['reset', 'uninstall-rainbond', 'upgrade-kubernetes']));
+});
+
+test('the Maintenance tab marks unread versions and lists the newer ones', async () => {
+  const html = await maintenanceOf([]);
+  expect(html).toContain('(last recorded)');
+  expect(html).toMatch(/<ol aria-label="Upgrade in this order".*Kubernetes/);
 });
 
 test('offers restart and removal per host, only to authorized users', async () => {

@@ -44,6 +44,10 @@ export function OperationForm(props: OperationFormProps) {
     [field]: value,
   });
   const hint = (field: string) => (has(`form.${field}.hint`) ? text(field, 'hint') : undefined);
+  const known = (field: string) => {
+    const values = choices[field]?.map((choice) => choice.text) ?? [];
+    return values.length > 0 ? String(said({ text: `form.${field}.known`, values: { values } })) : undefined;
+  };
   return (
     <SummarySection>
       <form
@@ -86,7 +90,7 @@ export function OperationForm(props: OperationFormProps) {
                 )}
               </Field>
             );
-          if (choices[field])
+          if (choices[field] && !operation.typedFields?.includes(field))
             return (
               <ChoiceField
                 key={field}
@@ -102,7 +106,7 @@ export function OperationForm(props: OperationFormProps) {
               mono
               key={field}
               label={label}
-              hint={bad ? text(field, 'wrong') : hint(field)}
+              hint={bad ? text(field, 'wrong') : (known(field) ?? hint(field))}
               error={bad}
               value={value}
               onChange={(typed) => onChange(changed(field, typed))}

@@ -18,6 +18,8 @@ import { hasFix } from './installed-fixes';
 import { ClusterReader } from './reader';
 import type { CertificateExpiry } from './readings';
 import { LoginFailureBackoff } from './refused-logins';
+import { fetchComponentVersions } from './versions/fetch-versions';
+import type { LiveVersions } from './versions/live-versions';
 
 /** Connect timeout in milliseconds before the next host is tried. */
 const connectMs = 5_000;
@@ -118,6 +120,23 @@ export async function openInstalledCluster({ installed, kubeconfig }: ClusterWit
   } catch (error) {
     await close();
     throw error;
+  }
+}
+
+/** @throws if a host or the API is unreachable */
+export async function readLiveVersions({ installed, kubeconfig }: ClusterWithKubeconfig): Promise<LiveVersions> {
+  const { planId, plan } = installed;
+  const hosts = hostsOf(planId, plan);
+  const route = routeOf(hosts, plan, kubeconfig);
+  const api = await ApiClient.open({ kubeconfig, tunnel: () => route.toApi() });
+  try {
+    const versions = await fetchComponentVersions(route, api, plan, new AbortController().signal);
+    const [unreached] = route.unreached.values();
+    if (unreached) throw unreached;
+    return versions;
+  } finally {
+    await api.close();
+    await hosts.close();
   }
 }
 

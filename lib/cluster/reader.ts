@@ -34,6 +34,7 @@ import { storageStatusEvaluator } from './now/storage';
 import { failedReading, internalCheckError, successfulReading } from './reading';
 import { type CertificateExpiry, emptyReadings, type Readings } from './readings';
 import { repeat } from './repeat';
+import { fetchComponentVersions } from './versions/fetch-versions';
 import type { CapabilityState, ClusterEvent, ClusterView } from './view';
 import { unresponsiveHosts, viewOf } from './view-of';
 
@@ -64,6 +65,7 @@ const inBackground: typeof forPages = {
   etcdSpace: 120_000,
   certificates: 600_000,
 };
+const versionsEveryMs = 60_000;
 /** Pages show only the latest events. */
 const eventsKept = 50;
 const namespaces = ['kube-system'];
@@ -309,6 +311,8 @@ export class ClusterReader {
       const holders = hostsWithRole(this.#plan, 'control-plane').map(({ name }) => name);
       asking.push(this.#repeatedly('apiVip', everyMs.vip, (signal) => findVipHolders(route, apiVip, holders, signal)));
     }
+    if (!this.#options.background)
+      asking.push(this.#repeatedly('versions', versionsEveryMs, (signal) => fetchComponentVersions(route, api, this.#plan, signal)));
     const nfs = nfsVolumesOf(this.#plan)?.server;
     if (nfs)
       asking.push(

@@ -2,6 +2,7 @@ import type { ClusterObjectsSnapshot } from '@/lib/kubernetes/objects-reading';
 import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import type { Members } from './members';
 import { emptyReading, type Reading } from './reading';
+import type { LiveVersions } from './versions/live-versions';
 
 /** The /readyz result of one API server, checked over the cluster network. */
 export type ApiServer = {
@@ -166,6 +167,8 @@ export type Readings = {
   filesystems: Reading<DiskUse[]>;
   certificates: Reading<CertificateExpiry[]>;
   entryCertificates: Reading<EntryCertificates>;
+  /** Used only for display. */
+  versions: Reading<LiveVersions>;
 };
 
 export function emptyReadings(): Readings {
@@ -189,5 +192,6 @@ export function emptyReadings(): Readings {
     filesystems: emptyReading,
     certificates: emptyReading,
     entryCertificates: emptyReading,
+    versions: emptyReading,
   };
 }

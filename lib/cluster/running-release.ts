@@ -2,12 +2,16 @@ import type { RainbondComponent } from '@/lib/kubernetes/rainbond/state';
 import { lineOf } from '@/lib/modules/of-plan';
 import { releaseImages } from '@/lib/modules/rainbond/6.x/traits';
 import { imageName, installVersionOf } from '@/lib/plan/images/rainbond-images';
-import { isAtLeast } from '@/lib/plan/releases/version';
+import { isAtLeast, sortedVersions } from '@/lib/plan/releases/version';
 import type { Rainbond } from '@/lib/plan/schema';
 
 /** The release in an image reference or a tag, such as `6.9.3` in `v6.9.3-release`. */
 export const releaseInImage = (image: string): string | undefined =>
   /(?:^|:)v?(\d+\.\d+\.\d+)[^:/]*$/.exec(image.replace(/@.*/, ''))?.[1];
+
+/** The releases of the images with this name, oldest first. */
+export const releasesOfImage = (images: readonly string[], name: string): string[] =>
+  sortedVersions(images.filter((image) => imageName(image) === name).flatMap((image) => releaseInImage(image) ?? []));
 
 /**
  * Rainbond's releases according to its images; null if none has a release tag. An upgrade in the Rainbond console changes

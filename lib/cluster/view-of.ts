@@ -33,6 +33,7 @@ export function viewOf({ plan, readings }: ObservedCluster): Omit<ClusterView, '
     points: hiddenFailurePoints(plan, readings),
     certificates: readings.certificates.value ?? [],
     entryCertificates: readings.entryCertificates.value,
+    versions: current(readings.versions) ?? undefined,
     etcdSpace: readings.etcdSpace.value,
     protection: current(readings.protection) ?? [],
     openNamespaces: current(readings.openNamespaces),

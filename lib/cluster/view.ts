@@ -6,6 +6,7 @@ import type { ClaimSummary } from './applications/claims';
 import type { ApplicationSummary } from './applications/component';
 import type { Members } from './members';
 import type { CertificateExpiry, DiskUse, EntryCertificates, EtcdSpace, HostProtection } from './readings';
+import type { LiveVersions } from './versions/live-versions';
 import type { VolumeCapacity } from './volume-room';
 
 /** `unknown`: the check failed to run or hasn't run yet. Never displayed as healthy. */
@@ -96,6 +97,8 @@ export type ClusterView = {
   certificates: CertificateExpiry[];
   /** Null until the certificates have been read. */
   entryCertificates?: EntryCertificates | null;
+  /** Running versions of the container runtime, the pod network and the storage. Absent while unread. */
+  versions?: LiveVersions | undefined;
   /** Null until the etcd database size has been read. */
   etcdSpace: EtcdSpace | null;
   /** Firewall state of each reachable host. Empty if the plan has no admin networks. */

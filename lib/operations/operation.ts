@@ -17,6 +17,8 @@ export type Operation = {
   permission: Permission;
   /** Each field has a default. Enums are rendered as choices, and yes/no as a checkbox. */
   form: z.ZodObject<Record<string, z.ZodType<string>>>;
+  /** Fields that accept any value. Their `choices` are only listed, by the message `form.<field>.known`. */
+  typedFields?: string[];
   /** The previous page supplies the values, so the form is hidden. */
   chosenBefore?: true;
   /** The user must type the cluster name to confirm. `destroys` also means irreversible data loss. */

@@ -16,6 +16,7 @@ import { prepareFix } from './fix/prepare';
 import { prepareInstall } from './install/prepare';
 import { prepareConsoleMigration } from './migrate-console/prepare';
 import type { Form } from './operation';
+import { preparePatches } from './patch-components/prepare';
 import type { Prepare, PreparedOperation } from './prepared';
 import { prepareRecovery } from './recover-mysql/prepare';
 import type { OperationName } from './registry';
@@ -60,6 +61,7 @@ const prepares: Record<OperationName, Prepare<never>> = {
   'add-hosts': prepareJoin,
   'confirm-host-off': prepareHostOff,
   'remove-host': prepareRemoval,
+  'patch-components': preparePatches,
   'upgrade-kubernetes': prepareUpgrade,
   'upgrade-rainbond': prepareRainbondUpgrade,
   'upgrade-longhorn': prepareLonghornUpgrade,

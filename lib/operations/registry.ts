@@ -13,6 +13,7 @@ import { fix } from './fix/operation';
 import { install } from './install/operation';
 import { migrateConsole } from './migrate-console/operation';
 import type { Operation } from './operation';
+import { patchComponents } from './patch-components/operation';
 import { recoverMysql } from './recover-mysql/operation';
 import { removeHost } from './remove-host/operation';
 import { removeLeftoverReplicas } from './remove-leftover-replicas/operation';
@@ -53,6 +54,7 @@ const all = {
   'add-hosts': addHosts,
   'confirm-host-off': confirmHostOff,
   'remove-host': removeHost,
+  'patch-components': patchComponents,
   'upgrade-kubernetes': upgradeKubernetes,
   'upgrade-rainbond': upgradeRainbond,
   'upgrade-longhorn': upgradeLonghorn,

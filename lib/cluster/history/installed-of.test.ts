@@ -41,6 +41,10 @@ const install: Run = { kind: 'install', runbook: { fixes, releases: { runc: '1.4
 const upgrade: Run = { kind: 'upgrade-kubernetes', runbook: { kubernetes: 'v1.36.1' } };
 const reinstall: Run = { ...install, document: withVersions(plan, { kubernetes: 'v1.36.1' }) };
 const rainbond: Run = { kind: 'upgrade-rainbond', runbook: { rainbond: chart('6.51.0') } };
+const patch: Run = { kind: 'patch-components', runbook: { components: { runc: '1.4.1', flannel: '0.27.1' } } };
+const longhorn: Run = { kind: 'upgrade-longhorn', runbook: { longhorn: '1.12.1' } };
+const onOldLonghorn: Run = { ...install, document: withVersions(plan, { longhorn: '1.11.3' }) };
+const storage = (release: string) => ({ plan: { storage: { release } } });
 const uninstall: Run = { kind: 'uninstall-rainbond' };
 const remove: Run = { kind: 'remove-host', runbook: { removes: ['node-3'] } };
 const reset: Run = { kind: 'reset' };
@@ -69,6 +73,10 @@ test.each<[string, Run[], object]>([
   ['a restore undoes an uninstall', [install, uninstall, restore(1)], { rainbond: '6.50.0', uninstalledBy: null }],
   ['a restore undoes a reinstall', [install, uninstall, install, restore(2)], { rainbond: 'none', uninstalledBy: 2 }],
   ['a restore brings no host back', [install, remove, restore(1)], { hosts: 2, revision: 2 }],
+  ['patches outlast an upgrade', [install, patch, upgrade], { runc: '1.4.1', flannel: '0.27.1' }],
+  ['a restore undoes flannel’s patch only', [install, patch, restore(1)], { runc: '1.4.1', flannel: '0.27.0' }],
+  ['a Longhorn upgrade outlasts a later rollback', [onOldLonghorn, longhorn, upgrade, restore(2)], storage('1.12.1')],
+  ['a restore undoes a Longhorn upgrade', [onOldLonghorn, longhorn, restore(1)], storage('1.11.3')],
   ['a reset discards upgrades', [install, upgrade, reset, install, restore(2)], before],
   ['a Kubernetes upgrade applies planned components', [install, { ...upgrade, document }], { runc: '1.4.9' }],
   ['a Rainbond upgrade applies none', [install, { ...rainbond, document }], { runc: '1.4.0' }],

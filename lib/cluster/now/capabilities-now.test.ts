@@ -77,6 +77,7 @@ function well(change: Partial<Readings> = {}): Readings {
     storage: successfulReading(service, at),
     disks: successfulReading([], at),
     filesystems: successfulReading([], at),
+    versions: successfulReading({}, at),
     entryCertificates: successfulReading({ certificates: [], unread: [] }, at),
     certificates: successfulReading([], at),
     ...change,

@@ -103,7 +103,7 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
   );
   const nodes = [...ownNodes, ...workerSteps(upgrade, context, workers, lastOf(ownNodes))];
   const opened = nodes.filter(({ action }) => action === 'upgrade-return').map(idOf);
-  const { steps: network, namespaces } = networkOf(context, [...opened, ...copies.map(idOf)]);
+  const { steps: network, namespaces } = networkUpgrade(context, [...opened, ...copies.map(idOf)]);
   const healthy = finalHealthCheckStep(context, 'verify', lastOf(network));
   const verified = verify(context, [healthy.id]);
   const unpinned = [...hosts, ...etcdHosts].flatMap((each) => unpinImages(context, each, [verified.id]));
@@ -133,7 +133,7 @@ export function compileUpgrade(upgrade: Upgrade): Runbook {
 const idOf = ({ id }: Step): string => id;
 
 /** Upgrades and verifies the pod network. An existing cluster's network is left to its owner. */
-function networkOf(context: Context, needs: string[]): { steps: Step[]; namespaces: string[] } {
+export function networkUpgrade(context: Context, needs: string[]): { steps: Step[]; namespaces: string[] } {
   if (onExistingCluster(context.plan)) return { steps: [{ ...verifyNodes(context), needs }], namespaces: [] };
   const { steps, namespaces, probeImage } = podNetwork(context);
   const network = detachFromInstall(steps, needs);

@@ -3,6 +3,7 @@ import type { Installed } from '@/lib/cluster/installed';
 import { onExistingCluster } from '@/lib/modules/of-plan';
 import { firstControlPlane } from '@/lib/plan/hosts/helm-host';
 import type { BundleIndex } from '@/lib/plan/images/bundle-index';
+import { kubeadmImagesOf } from '@/lib/plan/images/kubernetes-images';
 import { etcdHostsOf, hasUnmanagedEtcd, nodeHostsOf } from '@/lib/plan/kubernetes/etcd-layout';
 import { bundleVersions } from '@/lib/plan/releases/bundle-versions';
 import { recommendedContainerdVersions } from '@/lib/plan/releases/containerd-lines';
@@ -164,6 +165,7 @@ function notesOf({ plan, version, look, index }: KubernetesUpgradeInput): Review
   const wanted = recommendedContainerdVersions(stays, version);
   return [
     ...apiPause(plan),
+    ...(kubeadmImagesOf(version) ? [] : [{ text: 'note.unlisted', values: { version } }]),
     ...waiting,
     ...(pinned.length > 0
       ? [
@@ -246,7 +248,7 @@ function stepsSaid({ plan, version, look, runbook }: KubernetesUpgradeInput): Re
     line('control-planes', { hosts: hostsWithRole(plan, 'control-plane').map(({ name }) => name) }),
     line(newMinor ? 'nodes' : 'kubelets'),
     ...(workers > 0
-      ? [line('workers', { count: workers, atOnce: Math.max(1, Math.min(look.atOnce, workers - 1)) })]
+      ? [line('workers', { count: workers, atOnce: Math.max(1, Math.min(newMinor ? look.atOnce : 1, workers - 1)) })]
       : []),
     line(onExistingCluster(plan) ? 'pods' : 'network'),
     line('plan'),

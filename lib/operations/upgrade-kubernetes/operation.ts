@@ -12,6 +12,7 @@ export const upgradeKubernetes = {
     /** Whether the user accepts the listed risks. */
     accept: z.enum(['yes', 'no']).default('no'),
   }),
+  typedFields: ['version'],
   danger: 'typed',
   back: 'cluster/maintenance',
   offered: ({ plan }) => isKubeadmCluster(plan),

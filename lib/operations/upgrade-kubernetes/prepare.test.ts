@@ -1,7 +1,9 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import type { ArtifactList } from '@/lib/artifacts/artifact-list';
 import type { BundleIndex } from '@/lib/plan/images/bundle-index';
 import type { Plan } from '@/lib/plan/schema';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
+import { fetchedBundle } from '@/lib/runbook/testing/fetched-bundle';
 import { withKubeadmSettings } from '../kubeadm-settings';
 import type { PreUpgradeStateResult } from './look';
 import { upgradeKubernetes } from './operation';
@@ -29,6 +31,7 @@ vi.mock('./look', () => ({ readCluster: async () => known.reading }));
 vi.mock('./supplies', async (original) => ({
   ...(await original<typeof import('./supplies')>()),
   bundleOf: async () => known.supplies,
+  resolveOnlineArtifacts: async (_: Plan, list: ArtifactList) => bundle(fetchedBundle(list, next)),
 }));
 
 const look = {
@@ -86,6 +89,15 @@ test('refuses an ineligible version and lists the eligible ones', async () => {
     code: 'no-such-version',
     values: { version: 'v1.36.2', versions: 'v1.37.3', found: 'v1.36.3' },
   });
+});
+
+test('online, accepts an unlisted patch of a known minor version, and resumes it', async () => {
+  known.supplies = null;
+  expect((await prepared({ version: '1.36.99' })).runbook?.kubernetes).toBe('v1.36.99');
+  for (const version of ['v1.36.0', 'v1.99.0', 'v1.36.99-rc.1', 'latest'])
+    expect((await prepared({ version })).why?.code, version).toBe('no-such-version');
+  known.reading = { ok: true, settings, look: { ...look, running: { ...look.running, newest: 'v1.36.99' } } };
+  expect((await prepared()).runbook?.kubernetes).toBe('v1.36.99');
 });
 
 test('risks must be accepted, and become part of the runbook', async () => {

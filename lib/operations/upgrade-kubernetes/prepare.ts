@@ -28,7 +28,7 @@ import {
   defaultUpgradeVersion,
   findEtcdImageTag,
   type IneligibleVersion,
-  knownReleases,
+  onlineReleases,
 } from './versions';
 
 type Form = z.output<typeof upgradeKubernetes.form>;
@@ -57,11 +57,12 @@ export async function prepareUpgrade(planId: string, asked: Form): Promise<Prepa
   const { look, settings } = reading;
   if (!settings) return refuse('not-ours');
   if (look.containerd === '') return refuse('no-containerd');
+  const entered = asked.version.replace(/^(?=\d)/, 'v');
   const { fit, unfit } = classifyUpgradeVersions(
-    bundle ? versionsIn(bundle.index) : knownReleases(look.running),
+    bundle ? versionsIn(bundle.index) : onlineReleases(look.running, [entered, newest.kubernetes.version]),
     look.running,
   );
-  const version = asked.version || defaultUpgradeVersion(fit, look.running) || '';
+  const version = entered || defaultUpgradeVersion(fit, look.running) || '';
   const form = { ...asked, version };
   const choices = { version: fit.map((each) => ({ value: each, text: each })) };
   const found = look.running.oldest;
@@ -134,8 +135,8 @@ function upgradeOf({ plan, facts, index, look, etcd }: Known) {
   return {
     ...{ plan, facts, bundle: index, now: look.running.oldest, kubelet: look.running.kubelet, etcd },
     runtime: shouldUpgradeRuntime({ plan, index, look }),
-    // Without drains no pods move, so concurrency needs no limit.
-    atOnce: newMinor ? look.atOnce : plan.hosts.length,
+    // A patch drains no host, so going one at a time costs little.
+    atOnce: newMinor ? look.atOnce : 1,
     accepted: acceptedPods(look.drains),
   };
 }

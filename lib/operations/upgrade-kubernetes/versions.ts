@@ -1,3 +1,4 @@
+import { likelyKubeadmImagesOf } from '@/lib/plan/images/kubernetes-images';
 import type { EtcdStep } from '@/lib/plan/kubernetes/etcd-step';
 import { newestPatchOf } from '@/lib/plan/releases/component-releases';
 import { installable, kubernetesReleases } from '@/lib/plan/releases/kubernetes-releases';
@@ -61,6 +62,13 @@ export function knownReleases({ oldest }: RunningVersions): string[] {
     return (minor === present ? patches : patches.slice(-1)).map((patch) => `v1.${minor}.${patch}`);
   });
 }
+
+/** The releases to offer online: the known ones, and those of `others` whose minor version is known. */
+export const onlineReleases = (running: RunningVersions, others: string[]): string[] => [
+  ...knownReleases(running),
+  // The newest running version lets an interrupted upgrade to an unlisted patch continue.
+  ...[running.newest, ...others].filter((version) => likelyKubeadmImagesOf(version) !== null),
+];
 
 /** The newest suitable etcd image tag in the bundle, or null. */
 export function findEtcdImageTag(images: string[], { oldest }: EtcdStep): string | null {

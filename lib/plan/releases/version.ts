@@ -28,3 +28,10 @@ export function kubernetesMinor(version: string): number | null {
 export function isUpstreamRelease(version: string): boolean {
   return /^v1\.\d{1,2}\.\d{1,3}$/.test(version);
 }
+
+/** The distinct versions, oldest first. */
+export const sortedVersions = (versions: string[]): string[] =>
+  [...new Set(versions)].sort((a, b) => (isAtLeast(a, b) ? 1 : -1));
+
+export const isSameMinor = (a: string, b: string): boolean =>
+  parseVersion(a)?.slice(0, 2).join() === parseVersion(b)?.slice(0, 2).join();

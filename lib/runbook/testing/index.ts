@@ -14,6 +14,7 @@ import { compileMaintenanceEnd } from '@/lib/operations/end-maintenance/compile'
 import { compileMaintenance } from '@/lib/operations/enter-maintenance/compile';
 import { compileExpansion } from '@/lib/operations/expand-volume/compile';
 import { compileFinishVolumeRestore } from '@/lib/operations/finish-volume-restore/compile';
+import { compilePatches } from '@/lib/operations/patch-components/compile';
 import { compileRecovery } from '@/lib/operations/recover-mysql/compile';
 import { compileRemoval } from '@/lib/operations/remove-host/compile';
 import { compileLeftoverRemoval } from '@/lib/operations/remove-leftover-replicas/compile';
@@ -123,6 +124,15 @@ const onInstalled: Record<string, [string, (plan: Plan, host: PlanHost, facts: F
   'confirm-host-off': [
     'rainbond-three-hosts',
     (plan, host) => (plan.hosts[1] ? compileHostOff(plan, host, plan.hosts.slice(1), plan.hosts[1]) : null),
+  ],
+  'patch-components': [
+    'three-hosts-debian',
+    (plan, _host, facts) =>
+      compilePatches({
+        ...{ plan, facts, index: goldenBundle() },
+        running: { containerd: '2.3.6', runc: '1.5.1', flannel: '0.28.9' },
+        wanted: { containerd: '2.3.7', runc: '1.5.2', flannel: '0.28.10' },
+      }),
   ],
   'defragment-etcd': ['three-hosts-debian', (plan, host) => compileDefragmentation(plan, host)],
   drill: [

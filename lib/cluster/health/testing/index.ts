@@ -96,6 +96,7 @@ export function sampleClusterView(situation: Situation = {}): ClusterView {
       0,
     ),
     certificates: successfulReading([{ kind: 'api', host: 'node-1', endsAt: 365 * dayMs }], 0),
+    versions: successfulReading({}, 0),
     entryCertificates: successfulReading({ certificates: [], unread: [] }, 0),
     ...situation.readings,
   };

@@ -29,7 +29,7 @@ function deferred(step: Step, works: string | undefined): Step {
 }
 
 /** The rolling update variant of a step. It finishes when the node is healthy again. */
-function inItsTurn(step: Step, host: Target): Step {
+export function inItsTurn(step: Step, host: Target): Step {
   const action = `update-${step.action}`;
   const runs = scriptFile('lib/modules/distribution/kubeadm/kubelet-runs.sh', { name: host.name });
   return {

@@ -1,7 +1,7 @@
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 import type { Traits } from '../../module';
 import { managerCpu } from './manifests';
-import { longhornRelease, releaseOf } from './release';
+import { longhornRelease, longhornReleases, releaseOf } from './release';
 import { dataFolder, neededGib, nodeMemoryMib, usableGib } from './room';
 
 function requestsOn({ storage }: Plan, hosts: PlanHost[]) {
@@ -23,6 +23,7 @@ const traits: Traits<'storage', 'longhorn'> = {
     const { release, kubernetes } = releaseOf(chosen);
     return { name: 'Longhorn', image: 'longhorn-manager', release, kubernetes };
   },
+  releases: longhornReleases.map((release) => releaseOf({ release })),
   operations: { script: 'lib/modules/storage/longhorn/operations.sh', forgetsHosts: true },
   requests: (plan) => requestsOn(plan, plan.hosts),
   hostRequests: (plan, host) => requestsOn(plan, [host]),
