@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { emptyFolder } from '@/lib/artifacts/testing';
 import { planToYaml } from '@/lib/plan/document/plan-yaml';
+import { componentReleases } from '@/lib/plan/releases/component-releases';
 import { sampleFactsOf, samplePlan } from '@/lib/plan/samples';
 import { mockFullUpstream } from '../artifacts/testing';
 import { testContext } from '../testing';
@@ -29,6 +30,6 @@ test('resolves artifacts online when there is no bundle, without downloading lar
   const out = path.join(folder, 'out');
   const files = (await readdir(out, { recursive: true })).filter((name) => name.endsWith('.sh'));
   const scripts = await Promise.all(files.map((name) => readFile(path.join(out, name), 'utf8')));
-  expect(scripts.join('\n')).toContain('containerd-static-2.3.8-linux-amd64.tar.gz');
+  expect(scripts.join('\n')).toContain(`containerd-static-${componentReleases.containerd}-linux-amd64.tar.gz`);
   expect(upstream.asked().filter((line) => line.startsWith('GET /blobs'))).toEqual([]);
 }, 600_000);

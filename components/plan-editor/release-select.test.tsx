@@ -1,5 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { htmlOf } from '@/components/ui/testing';
+import { lineOf } from '@/lib/modules/of-plan';
+import { versionsByName } from '@/lib/plan/releases/rainbond-releases';
 import { type Rainbond, rainbondSchema } from '@/lib/plan/schema';
 import { ReleaseSelect } from './release-select';
 
@@ -13,7 +15,8 @@ const shown = async (more: object, language?: 'en' | 'zh') => {
 
 test('shows the release that matches the chart version and image tag', async () => {
   expect(await shown({})).toContain('6.9.3 tested with Slipway');
-  expect(await shown({ installVersion: 'v6.9.8-release' })).toContain('6.9.8 newest');
+  const newest = lineOf('6.x').releases[0]?.release ?? '';
+  expect(await shown(versionsByName('6.x', newest))).toContain(`${newest} newest`);
   expect(await shown({}, 'zh')).toContain('发行版本');
 });
 

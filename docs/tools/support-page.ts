@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type Pass, readRecord } from '@/bin/scenarios/record';
 import { scenarios } from '@/e2e/scenarios';
 import { readResults, withMachineResults } from './machine-results';
+import { readWithVersionRanges } from './version-ranges';
 
 const root = path.join(import.meta.dirname, '../..');
 
@@ -33,7 +33,7 @@ export function withResults(page: string, known: string[], passes: Record<string
 export const supportPage = (page: string): string =>
   withResults(
     withMachineResults(
-      readFileSync(path.join(root, 'docs', page), 'utf8'),
+      readWithVersionRanges(page),
       readResults(path.join(root, 'e2e/results')),
       page.startsWith('zh/') ? 'zh' : 'en',
     ),

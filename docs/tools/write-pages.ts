@@ -7,11 +7,14 @@ import { planPage } from './plan-page';
 import { preflightPage } from './preflight-page';
 import { supportPage } from './support-page';
 import { troubleshootingPage } from './troubleshooting-page';
+import { readWithVersionRanges } from './version-ranges';
 
 /**
  * Generated pages under docs/. Regenerate them with `npx tsx docs/tools/write-pages.ts`; a test fails if one is stale.
  */
 export const generatedPages: Record<string, () => string> = {
+  '../README.md': () => readWithVersionRanges('../README.md'),
+  '../README.zh.md': () => readWithVersionRanges('../README.zh.md'),
   'reference/commands.md': commandsPage,
   'reference/environment.md': environmentPage,
   'reference/formats.md': formatsPage,

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { newestPatchOf } from '@/lib/plan/releases/component-releases';
 import { classifyUpgradeVersions, defaultUpgradeVersion, findEtcdImageTag, knownReleases } from './versions';
 
 const whole = (version: string) => ({ oldest: version, newest: version, kubelet: version });
@@ -16,10 +17,10 @@ describe('target version selection', () => {
   test('rejects skipped minor versions, downgrades and unsupported versions', () => {
     expect(why('v1.36.3')).toBe('runs');
     expect(why('v1.36.2')).toBe('older');
-    expect(why('v1.38.0')).toBe('unknown');
+    expect(why('v1.99.0')).toBe('unknown');
     expect(why('v1.37.3-rc.1')).toBe('unknown');
     expect(classifyUpgradeVersions(['v1.37.3'], whole('v1.35.4')).unfit).toEqual([
-      { version: 'v1.37.3', why: 'skips', first: 'v1.36.8' },
+      { version: 'v1.37.3', why: 'skips', first: newestPatchOf(36) },
     ]);
   });
 
@@ -33,7 +34,7 @@ describe('target version selection', () => {
   test('offers a version for download if its images are known', () => {
     const known = knownReleases(whole('v1.36.7'));
     expect(known).toContain('v1.36.8');
-    expect(known).toContain('v1.37.3');
+    expect(known).toContain(newestPatchOf(37));
     expect(known.some((version) => version.startsWith('v1.35.'))).toBe(false);
   });
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lineOf } from '@/lib/modules/of-plan';
 import type { BundleIndex } from '@/lib/plan/images/bundle-index';
 import { releaseName } from '@/lib/plan/releases/rainbond-releases';
 import { withRelease } from '@/lib/plan/releases/with-release';
@@ -14,6 +15,7 @@ const operator = (release: string) => ({
   path: `images/rainbond-${release}.tar.zst`,
   tags: [`${rainbond.imageRepository}/rainbond-operator:v${release}-release`],
 });
+const listed = lineOf('6.x').releases.map(({ release }) => release);
 const withImages = (...releases: string[]): BundleIndex => ({ ...usual, images: releases.map(operator) });
 
 test('a bundle offers releases for which it has both the operator image and the chart', () => {
@@ -23,14 +25,14 @@ test('a bundle offers releases for which it has both the operator image and the 
 });
 
 test('without a bundle, offers every known release, newest first', () => {
-  expect(availableReleases(plan, rainbond, null).slice(0, 2)).toEqual(['6.9.8', '6.9.7']);
+  expect(availableReleases(plan, rainbond, null)).toEqual(listed);
 });
 
 test('offers an unlisted release from the plan, with its custom images', () => {
-  const own = { ...rainbond, version: '6.10.0', installVersion: 'v6.10.1-site' };
+  const own = { ...rainbond, version: '6.99.0', installVersion: 'v6.99.1-site' };
   const wishing = { ...plan, rainbond: own };
-  expect(availableReleases(wishing, own, null).slice(0, 2)).toEqual(['6.10.0', '6.9.8']);
-  expect(withRelease(wishing, '6.10.0').rainbond).toEqual(own);
+  expect(availableReleases(wishing, own, null).slice(0, 2)).toEqual(['6.99.0', listed[0]]);
+  expect(withRelease(wishing, '6.99.0').rainbond).toEqual(own);
 });
 
 test('offers only newer releases, or the target of an unfinished upgrade', () => {
@@ -48,6 +50,6 @@ test('offers only newer releases, or the target of an unfinished upgrade', () =>
 test('accepts a newer unlisted release from the form if its chart is available', () => {
   const newest = (asked: string, bundle: BundleIndex | null = null) =>
     availableReleases(plan, rainbond, bundle, asked)[0];
-  expect(['6.12.0', '7.0.0', '6.12.0-x'].map((asked) => newest(asked))).toEqual(['6.12.0', '6.9.8', '6.9.8']);
+  expect(['6.12.0', '7.0.0', '6.12.0-x'].map((asked) => newest(asked))).toEqual(['6.12.0', listed[0], listed[0]]);
   expect(newest('6.12.0', withImages('6.9.8'))).toBe('6.9.8');
 });

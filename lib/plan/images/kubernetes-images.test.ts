@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { kubernetesReleases } from '../releases/kubernetes-releases';
 import { samplePlan } from '../samples';
 import {
   kubeadmImageNames,
@@ -32,7 +33,7 @@ test('returns no images for an unknown patch release', () => {
 });
 
 test('estimates an unknown patch’s tags from the nearest known patch', () => {
-  expect(likelyKubeadmImagesOf('v1.36.99')).toMatchObject({ etcd: '3.6.8-0', to: 8 });
+  expect(likelyKubeadmImagesOf('v1.36.99')).toBe(kubernetesReleases[36]?.images.at(-1));
   expect(likelyKubeadmImagesOf('v1.34.1')).toMatchObject({ etcd: '3.6.5-0' });
   expect(likelyKubeadmImagesOf('v1.34.0')).toMatchObject({ etcd: '3.6.4-0' });
   expect(likelyKubeadmImagesOf('v1.99.0')).toBeNull();

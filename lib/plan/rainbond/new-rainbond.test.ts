@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { lineOf } from '@/lib/modules/of-plan';
+import { versionsByName } from '../releases/rainbond-releases';
 import { sampleBundle } from '../samples';
 import { newRainbond } from './new-rainbond';
 
@@ -9,7 +11,7 @@ const holding = (...tags: string[]) => {
 };
 
 test('a new plan uses the newest Rainbond release', () => {
-  expect(newRainbond('6.x', null)).toMatchObject({ version: '6.9.3', installVersion: 'v6.9.8-release' });
+  expect(newRainbond('6.x', null)).toMatchObject(versionsByName('6.x', lineOf('6.x').releases[0]?.release ?? ''));
   expect(newRainbond('5.17', sampleBundle())).toMatchObject({ version: '5.17.3', installVersion: '' });
   expect(newRainbond('none', null)).toEqual({ kind: 'none' });
 });

@@ -9,7 +9,8 @@ import { kubernetesReleases } from './kubernetes-releases';
 import { isAtLeast, parseVersion } from './version';
 
 test('new plans get the newest patch whose images are known', () => {
-  expect(defaultKubernetesVersion).toBe('v1.36.8');
+  const [, minor = 0, patch] = parseVersion(defaultKubernetesVersion) ?? [];
+  expect(patch).toBe(Math.max(...(kubernetesReleases[minor]?.images.map(({ to }) => to) ?? [])));
   expect(newestPatchOf(99)).toBeNull();
 });
 

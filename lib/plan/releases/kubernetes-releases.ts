@@ -76,8 +76,8 @@ export const kubernetesReleases: Readonly<Record<number, KubernetesRelease>> = {
   },
 };
 
-/** The installable Kubernetes minors, from the first with kubeadm.k8s.io/v1beta4 to the newest tested. */
-export const installable = { oldest: 31, newest: 37 } as const;
+/** The installable Kubernetes minors, from the first with kubeadm.k8s.io/v1beta4 to the newest in the table. */
+export const installable = { oldest: 31, newest: Math.max(...Object.keys(kubernetesReleases).map(Number)) } as const;
 
 /**
  * The first minor version whose kubeadm can join an etcd member in phases without a feature gate. Older versions are

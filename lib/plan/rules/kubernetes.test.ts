@@ -11,6 +11,9 @@ import {
 } from '@/lib/plan/rules/kubernetes';
 import { testRule } from '@/lib/plan/rules/testing';
 import type { Plan } from '@/lib/plan/schema';
+import { installable } from '../releases/kubernetes-releases';
+
+const newest = `v1.${installable.newest}`;
 
 describe('set-cni', () => {
   testFix(setCni, [
@@ -121,7 +124,7 @@ describe('plan.kubernetes.version', () => {
               problem: 'format',
               found: 'v1.36.3+rke2r1',
               oldest: 'v1.33',
-              newest: 'v1.37',
+              newest,
               bundled: '',
               until: '',
             },
@@ -138,7 +141,7 @@ describe('plan.kubernetes.version', () => {
           {
             severity: 'block',
             path: 'kubernetes.version',
-            values: { problem: 'format', found: '1.36.3', oldest: 'v1.33', newest: 'v1.37', bundled: '', until: '' },
+            values: { problem: 'format', found: '1.36.3', oldest: 'v1.33', newest, bundled: '', until: '' },
             fix: 'set-kubernetes-version',
           },
         ],
@@ -152,7 +155,7 @@ describe('plan.kubernetes.version', () => {
           {
             severity: 'block',
             path: 'kubernetes.version',
-            values: { problem: 'format', found: 'v1.36', oldest: 'v1.33', newest: 'v1.37', bundled: '', until: '' },
+            values: { problem: 'format', found: 'v1.36', oldest: 'v1.33', newest, bundled: '', until: '' },
             fix: 'set-kubernetes-version',
           },
         ],
@@ -166,7 +169,7 @@ describe('plan.kubernetes.version', () => {
           {
             severity: 'block',
             path: 'kubernetes.version',
-            values: { problem: 'window', found: 'v1.30.9', oldest: 'v1.33', newest: 'v1.37', bundled: '', until: '' },
+            values: { problem: 'window', found: 'v1.30.9', oldest: 'v1.33', newest, bundled: '', until: '' },
             fix: 'set-kubernetes-version',
           },
         ],
@@ -180,7 +183,7 @@ describe('plan.kubernetes.version', () => {
           {
             severity: 'block' as const,
             path: 'kubernetes.version',
-            values: { problem: 'join', found: version, oldest: 'v1.33', newest: 'v1.37', bundled: '', until: '' },
+            values: { problem: 'join', found: version, oldest: 'v1.33', newest, bundled: '', until: '' },
             fix: 'set-kubernetes-version',
           },
         ],
@@ -193,7 +196,7 @@ describe('plan.kubernetes.version', () => {
             severity: 'warn',
             path: 'kubernetes.version',
             values: {
-              ...{ problem: 'ended', found: 'v1.36.3', oldest: 'v1.33', newest: 'v1.37', bundled: '' },
+              ...{ problem: 'ended', found: 'v1.36.3', oldest: 'v1.33', newest, bundled: '' },
               until: '2027-06-28',
             },
           },
@@ -202,14 +205,14 @@ describe('plan.kubernetes.version', () => {
       {
         title: 'newer than the tested versions',
         plan: ({ kubernetes }) => {
-          kubernetes.version = 'v1.38.0';
+          kubernetes.version = 'v1.99.0';
         },
         findings: [
           {
             severity: 'block',
             risk: true,
             path: 'kubernetes.version',
-            values: { problem: 'newer', found: 'v1.38.0', oldest: 'v1.33', newest: 'v1.37', bundled: '', until: '' },
+            values: { problem: 'newer', found: 'v1.99.0', oldest: 'v1.33', newest, bundled: '', until: '' },
             fix: 'set-kubernetes-version',
           },
         ],
@@ -227,7 +230,7 @@ describe('plan.kubernetes.version', () => {
               problem: 'bundle',
               found: 'v1.36.2',
               oldest: 'v1.33',
-              newest: 'v1.37',
+              newest,
               bundled: 'v1.36.3',
               until: '',
             },

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { lineOf } from '@/lib/modules/of-plan';
 import { chartOriginSchema } from '@/lib/modules/rainbond/common';
 import { neededImages } from '@/lib/plan/images/needed-images';
 import {
@@ -175,7 +176,7 @@ describe('plan.rainbond.newer', () => {
     rejected: ['6.9.10', '6.12.0'].map((found) => ({
       title: found,
       plan: chart(found),
-      findings: [{ severity: 'info', path: 'rainbond.version', values: { found, needed: '6.9.8' } }],
+      findings: [{ severity: 'info', path: 'rainbond.version', values: { found, needed: lineOf('6.x').releases[0]?.release ?? '' } }],
     })),
   });
 });
