@@ -94,3 +94,11 @@ it('updates the plan’s Rainbond version and preserves its other settings', asy
   await run.drive();
   expect((await after(run)).document?.rainbond).toEqual({ ...before.rainbond, ...rainbond });
 });
+
+it('records patched components in the plan', async () => {
+  const components = { runc: '1.5.4' };
+  const run = await new TestRun(database.pool).create(fakeRunbook([{ id: 'a' }], { components }));
+  await database.pool.query('UPDATE plan_revision SET document = $2 WHERE plan_id = $1', [run.planId, plan]);
+  await run.drive();
+  expect((await after(run)).document?.kubernetes).toEqual({ ...plan.kubernetes, components });
+});

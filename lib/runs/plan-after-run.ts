@@ -16,9 +16,10 @@ type Row = { planId: string; runRevision: number; revision: number; document: un
 export async function updatePlanAfterRun(
   client: PoolClient,
   runId: string,
-  { removes = [], begins, kubernetes, rainbond, longhorn, mysqlPrimary, nfsPrimary }: Runbook,
+  runbook: Runbook,
 ): Promise<void> {
-  if (removes.length === 0 && !begins && !kubernetes && !rainbond && !longhorn && !mysqlPrimary && !nfsPrimary) return;
+  const { removes = [], begins, components, kubernetes, rainbond, longhorn, mysqlPrimary, nfsPrimary } = runbook;
+  if (![...removes, begins, components, kubernetes, rainbond, longhorn, mysqlPrimary, nfsPrimary].some(Boolean)) return;
   const { rows } = await client.query<Row>(
     `SELECT plan.id AS "planId", run.plan_revision AS "runRevision", plan.revision, revision.document, run.created_by AS by
      FROM run JOIN plan ON plan.id = run.plan_id
@@ -32,10 +33,7 @@ export async function updatePlanAfterRun(
   const plan = migratePlan(row.document);
   const left = removes.reduce(withoutHost, plan);
   const hosts = left.hosts.toSorted((a, b) => Number(b.name === begins) - Number(a.name === begins));
-  const after = withPrimaries(withVersions({ ...left, hosts }, { kubernetes, rainbond, longhorn }), {
-    mysqlPrimary,
-    nfsPrimary,
-  });
+  const after = withPrimaries(withVersions({ ...left, hosts }, runbook), runbook);
   if (isDeepStrictEqual(after, plan)) return;
   const next = revision + 1;
   await client.query(

@@ -6,7 +6,7 @@ export const kindsThatLeave = {
   'no-rainbond': ['uninstall-rainbond'],
   'other-primary': ['switch-mysql', 'switch-nfs'],
   'fewer-hosts': ['remove-host'],
-  'newer-versions': ['upgrade-kubernetes', 'upgrade-rainbond', 'upgrade-longhorn'],
+  'newer-versions': ['patch-components', 'upgrade-kubernetes', 'upgrade-rainbond', 'upgrade-longhorn'],
   'no-cluster': ['reset'],
 };
 

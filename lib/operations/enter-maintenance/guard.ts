@@ -9,6 +9,7 @@ import type { OperationName } from '../registry';
  */
 const needAllHosts: OperationName[] = [
   'install',
+  'patch-components',
   'upgrade-kubernetes',
   'upgrade-rainbond',
   'upgrade-longhorn',
