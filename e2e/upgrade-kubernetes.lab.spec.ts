@@ -56,7 +56,10 @@ test('patches an older runc from the bundle', async () => {
   const older = bundled?.replace(/\d+$/, '0');
   const wrapper = `#!/bin/sh\n[ "$1" = --version ] && echo runc version ${older} || exec ${runc}.real "$@"`;
   for (const { name } of facts.hosts)
-    await lab.ssh(name, `cp ${runc}{,.real} && echo '${wrapper}' > ${runc}.old && chmod +x ${runc}.old && mv ${runc}{.old,}`);
+    await lab.ssh(
+      name,
+      `cp ${runc}{,.real} && echo '${wrapper}' > ${runc}.old && chmod +x ${runc}.old && mv ${runc}{.old,}`,
+    );
   await page.goto(`${planAddress(page)}/cluster/maintenance`);
   await expect(page.getByText(`runc ${older}`)).toBeVisible({ timeout: 120_000 });
   await page.getByRole('link', { name: 'Patch components…' }).click();

@@ -12,7 +12,8 @@ const page = async (over: Partial<InstalledCluster>) => {
     number: 3,
     state: 'succeeded' as const,
     revision: 1,
-    releases: componentReleases, uninstalledBy: null,
+    releases: componentReleases,
+    uninstalledBy: null,
     consoleUrl: null,
   };
   const installed = { ...run, plan: samplePlan((plan) => withRainbond(plan)), startedAt: 0, finishedAt: 724_000 };

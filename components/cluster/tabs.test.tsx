@@ -62,7 +62,12 @@ const overviewOf = (installed: InstalledCluster, language: 'en' | 'zh' = 'en') =
 const maintenanceOf = (offered: OperationName[], schedules: Schedules | null = null, language: 'en' | 'zh' = 'en') =>
   pageOf(
     finished,
-    <MaintenanceTab {...common} installed={{ ...finished, plan: samplePlan(() => {}, 'rainbond-three-hosts') }} drills={[]} {...{ offered, schedules }} />,
+    <MaintenanceTab
+      {...common}
+      installed={{ ...finished, plan: samplePlan(() => {}, 'rainbond-three-hosts') }}
+      drills={[]}
+      {...{ offered, schedules }}
+    />,
     language,
   );
 const backupsOf = (each: Snapshots, language: 'en' | 'zh' = 'en') =>
@@ -93,7 +98,16 @@ const backupsOf = (each: Snapshots, language: 'en' | 'zh' = 'en') =>
     language,
   );
 const failed: InstalledCluster = {
-  ...{ runId: 'r', number: 4, state: 'failed', plan, revision: 1, releases: componentReleases, uninstalledBy: null, consoleUrl: null },
+  ...{
+    runId: 'r',
+    number: 4,
+    state: 'failed',
+    plan,
+    revision: 1,
+    releases: componentReleases,
+    uninstalledBy: null,
+    consoleUrl: null,
+  },
   ...{ startedAt: now - day, finishedAt: now - day + 700_000 },
 };
 const finished: InstalledCluster = { ...failed, state: 'succeeded' };

@@ -47,7 +47,10 @@ export function VersionList({ installed, button }: Props) {
       })}
       <ActionRow title={t(steps.length > 0 ? 'order' : 'current')} text={t('unlisted')} />
       {steps.length > 0 && (
-        <ol aria-label={t('order')} style={{ margin: 0, padding: '0 12px 10px 32px', fontSize: 13, lineHeight: '22px' }}>
+        <ol
+          aria-label={t('order')}
+          style={{ margin: 0, padding: '0 12px 10px 32px', fontSize: 13, lineHeight: '22px' }}
+        >
           {steps.map(({ name, version, how, untested }) => (
             <li key={`${name} ${version}`}>
               {name} <Mono>{version}</Mono> {how !== 'upgrade' && t(how)}

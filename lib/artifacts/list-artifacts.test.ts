@@ -15,7 +15,13 @@ test('lists the URL and checksum source of every file', () => {
   const { files } = listOf((plan) => {
     withRainbond(plan);
     plan.kubernetes.version = 'v1.36.8';
-    plan.kubernetes.components = { containerd: '2.3.8', runc: '1.5.3', cniPlugins: '1.9.1', flannel: '0.28.11', helm: '3.22.2' };
+    plan.kubernetes.components = {
+      containerd: '2.3.8',
+      runc: '1.5.3',
+      cniPlugins: '1.9.1',
+      flannel: '0.28.11',
+      helm: '3.22.2',
+    };
   });
   const github = 'https://github.com';
   const containerd = `${github}/containerd/containerd/releases/download/v2.3.8/containerd-static-2.3.8-linux-amd64.tar.gz`;

@@ -312,7 +312,11 @@ export class ClusterReader {
       asking.push(this.#repeatedly('apiVip', everyMs.vip, (signal) => findVipHolders(route, apiVip, holders, signal)));
     }
     if (!this.#options.background)
-      asking.push(this.#repeatedly('versions', versionsEveryMs, (signal) => fetchComponentVersions(route, api, this.#plan, signal)));
+      asking.push(
+        this.#repeatedly('versions', versionsEveryMs, (signal) =>
+          fetchComponentVersions(route, api, this.#plan, signal),
+        ),
+      );
     const nfs = nfsVolumesOf(this.#plan)?.server;
     if (nfs)
       asking.push(

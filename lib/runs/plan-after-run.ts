@@ -13,11 +13,7 @@ type Row = { planId: string; runRevision: number; revision: number; document: un
  * versions, and MySQL and NFS primaries. Call it in the transaction that finishes the run, so both commit
  * together. If the plan has no other edits, the new revision matches the cluster and becomes the run's revision.
  */
-export async function updatePlanAfterRun(
-  client: PoolClient,
-  runId: string,
-  runbook: Runbook,
-): Promise<void> {
+export async function updatePlanAfterRun(client: PoolClient, runId: string, runbook: Runbook): Promise<void> {
   const { removes = [], begins, components, kubernetes, rainbond, longhorn, mysqlPrimary, nfsPrimary } = runbook;
   if (![...removes, begins, components, kubernetes, rainbond, longhorn, mysqlPrimary, nfsPrimary].some(Boolean)) return;
   const { rows } = await client.query<Row>(

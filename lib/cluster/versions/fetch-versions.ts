@@ -24,8 +24,15 @@ export async function fetchComponentVersions(
   const network = made ? networkOf(plan) : undefined;
   const managers = traitsOf('storage', plan.storage.kind).stateInEtcd;
   const ofPods = async (namespace: string, app: string) => {
-    const pods = await api.list<V1Pod>(`/api/v1/namespaces/${namespace}/pods`, { deadlineMs, signal, query: { labelSelector: `app=${app}` } });
-    return releasesOfImage(pods.flatMap(({ spec }) => spec?.containers.flatMap(({ image }) => image ?? []) ?? []), app);
+    const pods = await api.list<V1Pod>(`/api/v1/namespaces/${namespace}/pods`, {
+      deadlineMs,
+      signal,
+      query: { labelSelector: `app=${app}` },
+    });
+    return releasesOfImage(
+      pods.flatMap(({ spec }) => spec?.containers.flatMap(({ image }) => image ?? []) ?? []),
+      app,
+    );
   };
   const [lines, flannel, storage] = await Promise.all([
     queryEachHost(made ? plan.hosts.map(({ name }) => name) : [], signal, async (host) =>

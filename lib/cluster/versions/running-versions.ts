@@ -19,7 +19,10 @@ export function liveVersionsOf(view: ClusterView | null): LiveVersions {
 }
 
 /** The versioned parts of a cluster. */
-export function runningParts({ plan, releases }: Pick<Installed, 'plan' | 'releases'>, live: LiveVersions): RunningPart[] {
+export function runningParts(
+  { plan, releases }: Pick<Installed, 'plan' | 'releases'>,
+  live: LiveVersions,
+): RunningPart[] {
   const { kubernetes, rainbond, storage, artifacts } = plan;
   const row = (part: Part, name: string, recorded: string[]): RunningPart => {
     const read = live[part] ?? [];

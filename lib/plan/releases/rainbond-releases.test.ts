@@ -6,7 +6,10 @@ import { releaseName, releaseOf, versionsByName, versionsOf, withChartVersion } 
 const rainbond = (kind: Rainbond['kind'], more: object = {}) => rainbondSchema.parse({ kind, ...more }) as Rainbond;
 
 test('a Rainbond release without its own chart uses the newest chart with an image tag override', () => {
-  expect(versionsOf({ release: '6.9.8', chart: '6.9.3' })).toEqual({ version: '6.9.3', installVersion: 'v6.9.8-release' });
+  expect(versionsOf({ release: '6.9.8', chart: '6.9.3' })).toEqual({
+    version: '6.9.3',
+    installVersion: 'v6.9.8-release',
+  });
   expect(versionsOf({ release: '6.9.3', chart: '6.9.3' })).toEqual({ version: '6.9.3', installVersion: '' });
 });
 

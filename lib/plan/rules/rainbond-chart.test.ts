@@ -176,7 +176,13 @@ describe('plan.rainbond.newer', () => {
     rejected: ['6.9.10', '6.12.0'].map((found) => ({
       title: found,
       plan: chart(found),
-      findings: [{ severity: 'info', path: 'rainbond.version', values: { found, needed: lineOf('6.x').releases[0]?.release ?? '' } }],
+      findings: [
+        {
+          severity: 'info',
+          path: 'rainbond.version',
+          values: { found, needed: lineOf('6.x').releases[0]?.release ?? '' },
+        },
+      ],
     })),
   });
 });
