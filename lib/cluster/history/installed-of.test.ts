@@ -77,6 +77,11 @@ test.each<[string, Run[], object]>([
   ['a restore undoes flannel’s patch only', [install, patch, restore(1)], { runc: '1.4.1', flannel: '0.27.0' }],
   ['a Longhorn upgrade outlasts a later rollback', [onOldLonghorn, longhorn, upgrade, restore(2)], storage('1.12.1')],
   ['a restore undoes a Longhorn upgrade', [onOldLonghorn, longhorn, restore(1)], storage('1.11.3')],
+  [
+    'the snapshot that ends a Longhorn upgrade keeps it',
+    [onOldLonghorn, { ...failed(longhorn, 'longhorn-etcd-snapshot'), state: 'succeeded' }, restore(1)],
+    storage('1.12.1'),
+  ],
   ['a reset discards upgrades', [install, upgrade, reset, install, restore(2)], before],
   ['a Kubernetes upgrade applies planned components', [install, { ...upgrade, document }], { runc: '1.4.9' }],
   ['a Rainbond upgrade applies none', [install, { ...rainbond, document }], { runc: '1.4.0' }],

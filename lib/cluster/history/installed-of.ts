@@ -9,7 +9,7 @@ import type { RunState } from '@/lib/runs/view';
 import { clusterCreationActions } from '@/lib/store/cluster-proof';
 import { type LiveVersions, withLiveVersions } from '../versions/live-versions';
 import { maintenanceOf } from './maintenance';
-import { isInstall, type PastRun, reached, runsSince, succeededWith } from './past-run';
+import { changedEtcdUntil, isInstall, type PastRun, reached, runsSince, succeededWith } from './past-run';
 
 /** The run that installed a plan's cluster, and the installed configuration. */
 export type Installed = {
@@ -85,7 +85,7 @@ function runsInEtcd(runs: PastRun[]): PastRun[] {
   const at = runs.findLastIndex(restoredEtcd);
   const snapshotAt = runs[at]?.runbook.restoresTo;
   if (snapshotAt === undefined) return runs;
-  const inSnapshot = runs.slice(0, at).filter(({ finishedAt }) => finishedAt !== null && finishedAt <= snapshotAt);
+  const inSnapshot = runs.slice(0, at).filter((run) => changedEtcdUntil(run) <= snapshotAt);
   return [...runsInEtcd(inSnapshot), ...runs.slice(at)];
 }
 

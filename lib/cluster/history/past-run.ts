@@ -36,6 +36,11 @@ export const isDone = ({ state }: { state: string }): boolean => state === 'succ
 export const reached = (run: PastRun, actions: string[]): boolean =>
   run.state === 'succeeded' || run.attempts.some((each) => actions.includes(each.action) && isDone(each));
 
+/** From when etcd snapshots contain all of a run's changes. A Longhorn upgrade takes such a snapshot as its last step. */
+export const changedEtcdUntil = ({ attempts, lastStepAt, finishedAt }: PastRun): number =>
+  (attempts.some(({ action }) => action === 'longhorn-etcd-snapshot') ? lastStepAt : finishedAt) ??
+  Number.POSITIVE_INFINITY;
+
 /** The runs after the last successful one with this result. */
 export const runsSince = (runs: PastRun[], result: keyof typeof kindsThatLeave): PastRun[] =>
   runs.slice(runs.findLastIndex((run) => succeededWith(run, result)) + 1);

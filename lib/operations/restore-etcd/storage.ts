@@ -1,3 +1,5 @@
+import { loadHistory } from '@/lib/cluster/history/load-history';
+import { changedEtcdUntil } from '@/lib/cluster/history/past-run';
 import { askCluster } from '@/lib/cluster/open-reader';
 import { traitsOf } from '@/lib/modules/of-plan';
 import type { Plan } from '@/lib/plan/schema';
@@ -27,7 +29,11 @@ export async function storageRisks(planId: string, { storage }: Plan, moment: nu
     api.list<Replica>(stateInEtcd.replicas, { deadlineMs: 10_000 }),
   ).catch(() => null);
   const names = volumesChangedSince(replicas ?? [], moment);
+  const downgrades = (await loadHistory(planId))
+    .filter((run) => run.kind === 'upgrade-longhorn' && changedEtcdUntil(run) > moment)
+    .some(({ attempts }) => attempts.some(({ action, acted }) => action === 'longhorn' && acted));
   const lines = [
+    ...(downgrades ? [{ text: 'storage.downgrade' }] : []),
     { text: 'storage.why' },
     ...(names.length > 0 ? [{ text: 'storage.changed', values: { names } }] : []),
     // Deleted replicas and volumes leave no trace, so an empty list proves nothing.
