@@ -4,6 +4,7 @@ import { gzip } from 'node:zlib';
 import { redacted } from '@/lib/runs/redact';
 import { tar } from '@/lib/text/tar';
 import type { Collection } from './collection';
+import { withoutProbeCommands } from './probe-commands';
 import type { Scrubber } from './scrubber';
 
 /** The final scan found a secret that redaction missed. */
@@ -32,7 +33,10 @@ export async function createRedactedArchive(
   const entries = [];
   let redactions = 0;
   for (const [name, text] of all) {
-    const [path, content] = [scrubber.withoutKnown(`${folder}/${name}`), scrubber.clean(text)];
+    const [path, content] = [
+      scrubber.withoutKnown(`${folder}/${name}`),
+      scrubber.clean(withoutProbeCommands(name, text)),
+    ];
     if (scrubber.finds(path) || scrubber.finds(content)) throw new SecretLeftError();
     if (name !== 'README.txt') redactions += content.split(redacted).length - 1;
     entries.push({ path, content, mode: 0o600 });
