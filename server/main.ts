@@ -37,6 +37,8 @@ async function main(): Promise<void> {
   void failed.then((reason) => end(reason, 1));
 }
 
+const postgresDiskFull = '53100';
+
 function complain(error: unknown): void {
   if (error instanceof EnvironmentError) {
     process.stderr.write(
@@ -46,6 +48,10 @@ function complain(error: unknown): void {
   else if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') {
     const { port } = error as { port?: number };
     process.stderr.write(`Port ${port} is already in use. Choose another one: SLIPWAY_PORT=${Number(port) + 1}\n`);
+  } else if (['ENOSPC', 'EDQUOT', postgresDiskFull].includes((error as NodeJS.ErrnoException).code ?? '')) {
+    process.stderr.write(
+      `Slipway can't start because a disk is full (${(error as Error).message}). Free space for ${process.env.SLIPWAY_DATA} and the database, and start again.\n`,
+    );
   } else logUnexpected('server', 'start', error);
 }
 

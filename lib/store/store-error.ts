@@ -8,6 +8,7 @@ export type StoreErrorCode =
   | 'database-elsewhere' // the data folder was moved or copied without its database
   | 'wrong-version'
   | 'did-not-start'
+  | 'disk-full'
   | 'migration-failed'
   | 'migration-edited'
   | 'migration-unknown'

@@ -132,6 +132,23 @@ describe('the embedded PostgreSQL', { timeout: 90_000 }, () => {
     expect(await query(second.url, 'SELECT n FROM kept')).toEqual([{ n: 42 }]);
   });
 
+  it('is restarted if it is stuck in its shutdown', async () => {
+    const first = await open();
+    await query(first.url, 'CREATE TABLE kept AS SELECT 42 AS n');
+    const [{ pid }] = await query(first.url, `SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'`);
+    process.kill(pid, 'SIGSTOP');
+    expect(await first.stop(100)).toBe(false);
+    await expect
+      .poll(async () => readPostmaster(await dataFolder()), { timeout: 30_000 })
+      .toMatchObject({ stopping: true });
+    const second = await openCluster(await findDataDirectory(folder), {
+      settings: ['fsync=off'],
+      silencePatience: 500,
+    });
+    opened.push(second);
+    expect(await query(second.url, 'SELECT n FROM kept')).toEqual([{ n: 42 }]);
+  });
+
   it('listens only on loopback, requires a password and stops on request', async () => {
     const cluster = await open();
     const url = new URL(cluster.url);

@@ -1,9 +1,11 @@
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Client } from 'pg';
+import { log } from '@/lib/log/log';
 import { StoreError } from '../store-error';
 import { acquireInstanceLock, type InstanceLock } from './console-lock';
 import type { DataDirectory } from './data-directory';
+import { assertDiskSpace } from './disk-space';
 import { stopPostgresServer } from './end-server';
 import { freePort } from './free-port';
 import { initialise, postgresVersion } from './initialise';
@@ -52,7 +54,7 @@ const orphanPatience = 60_000;
  */
 const ownEndPatience = 15_000;
 
-/** @throws StoreError `in-use`, `not-ours`, `wrong-version`, `did-not-start` */
+/** @throws StoreError `in-use`, `not-ours`, `wrong-version`, `did-not-start`, `disk-full` */
 export async function openCluster(directory: DataDirectory, options: ClusterOptions = {}): Promise<Cluster> {
   const password = await initialise(directory);
   const folder = path.join(directory.folder, 'data');
@@ -73,6 +75,9 @@ export async function openCluster(directory: DataDirectory, options: ClusterOpti
         }
         await lock.release();
       }
+      log('info', 'store', 'restarting a leftover PostgreSQL server', { pid });
+      // Its fast shutdown is stuck, so don't wait for another one.
+      if (found.stopping && processAlive(pid)) process.kill(pid, 'SIGQUIT');
       if (!(await stopPostgresServer(pid, 20_000, true))) {
         throw new StoreError(
           'did-not-start',
@@ -95,7 +100,8 @@ export async function openCluster(directory: DataDirectory, options: ClusterOpti
       continue;
     }
     // Another instance may have started it concurrently, or another program took the port.
-    if (attempt === 3) {
+    if (attempt >= 3) {
+      await assertDiskSpace(folder);
       throw new StoreError(
         'did-not-start',
         `PostgreSQL did not start. The end of ${logFile(directory)}:\n${await logTail(directory)}`,

@@ -14,17 +14,22 @@ export type Postmaster =
   | { state: 'none' }
   | { state: 'stale'; pid: number }
   | { state: 'reused'; pid: number }
-  | { state: 'running'; pid: number; port: number };
+  | { state: 'running'; pid: number; port: number; stopping: boolean };
 
 export function readPostmaster(folder: string): Postmaster {
   const file = path.join(folder, 'postmaster.pid');
   if (!existsSync(file)) return { state: 'none' };
-  // Lines as in PostgreSQL's src/include/utils/pidfile.h: pid, data folder, start time, port, …
+  // Lines as in PostgreSQL's src/include/utils/pidfile.h: pid, data folder, start time, port, …, status
   const lines = readFileSync(file, 'utf8').split('\n');
   const pid = Math.abs(Number.parseInt(lines[0] ?? '', 10));
   if (!Number.isSafeInteger(pid) || pid === 0 || !processAlive(pid)) return { state: 'stale', pid: pid || 0 };
   if (!runsOn(pid, folder)) return { state: 'reused', pid };
-  return { state: 'running', pid, port: Number.parseInt(lines[3] ?? '', 10) || 0 };
+  return {
+    state: 'running',
+    pid,
+    port: Number.parseInt(lines[3] ?? '', 10) || 0,
+    stopping: lines[7]?.trim() === 'stopping',
+  };
 }
 
 /**

@@ -1,15 +1,19 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Client } from 'pg';
+import { log } from '@/lib/log/log';
 import { StoreError } from '../store-error';
+import { assertDiskSpace } from './disk-space';
 import { readPostmaster } from './postmaster-pid';
 
 export type DatabaseUrlBuilder = (port: number, database: string) => string;
 export type ReadyServer = { port: number; pid: number };
 
+const reportMs = 10_000;
+
 /**
  * Waits until this folder's server accepts connections. Returns null if `alive` returns false or the server doesn't
  * respond for `patience` milliseconds.
- * @throws StoreError `not-ours` if it rejects the password.
+ * @throws StoreError `not-ours` if it rejects the password, `disk-full` if it lacks the space to recover.
  */
 export async function waitUntilReady(
   urlOf: DatabaseUrlBuilder,
@@ -17,8 +21,9 @@ export async function waitUntilReady(
   patience: number,
   alive: () => boolean,
 ): Promise<ReadyServer | null> {
-  let deadline = Date.now() + patience;
-  while (Date.now() < deadline && alive()) {
+  let deadline = performance.now() + patience;
+  let reportAt = performance.now() + reportMs;
+  while (performance.now() < deadline && alive()) {
     const found = readPostmaster(folder);
     if (found.state === 'running' && found.port) {
       const code = await knock(urlOf(found.port, 'postgres'));
@@ -30,7 +35,15 @@ export async function waitUntilReady(
         );
       }
       // "The database system is starting up": recovery can be slow, and stopping the server would only restart it.
-      if (code === '57P03') deadline = Date.now() + patience;
+      // A server that is stuck in its shutdown sends the same code.
+      if (code === '57P03' && !found.stopping) deadline = performance.now() + patience;
+    }
+    if (performance.now() >= reportAt) {
+      // On a full disk, recovery fails and restarts forever.
+      await assertDiskSpace(folder);
+      const stopping = found.state === 'running' && found.stopping;
+      log('info', 'store', `waiting for PostgreSQL to ${stopping ? 'shut down' : 'start or recover'}`, { folder });
+      reportAt = performance.now() + reportMs;
     }
     await wait(50);
   }
