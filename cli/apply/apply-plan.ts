@@ -39,14 +39,19 @@ export async function applyPlan(
 
   const stored = await storedPlan(context, api, file.name, options['plan-id']);
   const credentials = await api.get<Credential[]>('/credentials');
-  const pending = newCredentials(context, file, secrets, credentials);
+  const toStore = newCredentials(context, file, secrets, credentials, stored?.id);
+  const pending = toStore.filter(({ replaces }) => !replaces);
   let plan = resolveDesiredPlan(translate, file, [...credentials, ...pending], stored?.plan);
   const diff =
     stored && planDiff(withCredentialNames(stored.plan, credentials), withCredentialNames(plan, credentials));
   const state = !diff ? 'new' : diff.length + pending.length > 0 ? 'changed' : 'unchanged';
   const values = { name: plan.name, revision: stored?.revision ?? 0, hosts: plan.hosts.length };
   show([translate(`cli.apply.plan.${state}`, values), ...(diff ?? [])]);
-  show(pending.map(({ name }) => translate('cli.apply.credentialNew', { name })));
+  show(
+    toStore.map(({ name, replaces }) =>
+      translate(replaces ? 'cli.apply.credentialReplace' : 'cli.apply.credentialNew', { name }),
+    ),
+  );
   result.plan = { id: stored?.id ?? null, name: plan.name, revision: stored?.revision ?? null, state };
   result.missingProtections = (stored?.installed ? [] : missingProtections(plan)).map((each) => ({
     ...each,
@@ -75,11 +80,11 @@ export async function applyPlan(
   }
 
   if (stored) await refuseWhileBusy(context, api, stored.id);
-  if (state !== 'unchanged') await confirm('cli.apply.askSave');
+  if (state !== 'unchanged' || toStore.length > 0) await confirm('cli.apply.askSave');
   plan = resolveDesiredPlan(
     translate,
     file,
-    [...credentials, ...(await storeCredentials(context, api, pending))],
+    [...credentials, ...(await storeCredentials(context, api, toStore))],
     stored?.plan,
   );
   const { id, revision } = state === 'unchanged' && stored ? stored : await save(api, plan, stored);

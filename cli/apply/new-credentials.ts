@@ -5,8 +5,8 @@ import type { Secret, Secrets } from '../preflight/secrets-file';
 import { type Api, ApplyError } from './api-client';
 import type { Credential } from './wanted-plan';
 
-/** A credential that isn't stored yet. Its name serves as a temporary ID. */
-export type NewCredential = Credential & { request: object };
+/** A secret to store. Unless it replaces that of a stored credential, its name serves as a temporary ID. */
+export type NewCredential = Credential & { request: object; replaces: boolean };
 
 function secretFor({ login, certificate, kubeconfig }: Secret, place: CredentialUsage) {
   if (kubeconfig !== undefined) return { kind: 'kubeconfig' as const, kubeconfig };
@@ -18,40 +18,43 @@ function secretFor({ login, certificate, kubeconfig }: Secret, place: Credential
 }
 
 /**
- * Returns the secrets file entries that the plan references and that aren't stored in Slipway yet. Stored credentials
- * are never replaced, because other plans may use them.
+ * Returns the secrets file entries that the plan references and that must be stored. A stored credential is replaced
+ * only if nothing but this plan uses it, and the plan isn't installed.
  */
 export function newCredentials(
   { translate, tell }: CommandContext,
   plan: Plan,
   secrets: Secrets,
   stored: Credential[],
+  planId: string | undefined,
 ): NewCredential[] {
   const uses = credentialUses(plan);
-  return [...secrets].flatMap(([name, entry]) => {
+  return [...secrets].flatMap(([name, entry]): NewCredential[] => {
     const use = uses.find(({ id }) => id === name);
     const secret = use && secretFor(entry, use.place);
     if (!secret) return [];
     const existing = stored.find((each) => each.name === name || each.id === name);
-    if (!existing)
-      return [
-        { id: name, name, kind: secret.kind, request: { name, secret, sudoPassword: entry.login?.sudoPassword } },
-      ];
+    const { kind } = secret;
+    const request = { name: existing?.name ?? name, secret, sudoPassword: entry.login?.sudoPassword };
+    if (!existing) return [{ id: name, name, kind, request, replaces: false }];
+    if (planId && existing.replaceableFor === planId && allowedCredentialKinds[use.place].includes(kind))
+      return [{ ...existing, kind, request, replaces: true }];
     tell(translate('cli.apply.credentialKept', { name, id: existing.id }));
     return [];
   });
 }
 
-/** @throws ApplyError */
+/** Returns the credentials that were created. @throws ApplyError */
 export async function storeCredentials(
   { translate, print }: CommandContext,
   api: Api,
   credentials: NewCredential[],
 ): Promise<Credential[]> {
   const stored: Credential[] = [];
-  for (const { name, request } of credentials) {
+  for (const { id, name, request, replaces } of credentials) {
     try {
-      stored.push(await api.send<Credential>('POST', '/credentials', request));
+      if (replaces) await api.send('PUT', `/credentials/${id}`, request);
+      else stored.push(await api.send<Credential>('POST', '/credentials', request));
     } catch (error) {
       if (!(error instanceof ApplyError)) throw error;
       throw new ApplyError(translate('cli.apply.credentialRefused', { name, reason: error.message }));

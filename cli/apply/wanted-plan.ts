@@ -5,7 +5,13 @@ import type { Accepted, Plan } from '@/lib/plan/schema';
 import type { Translate } from '../command';
 import { ApplyError } from './api-client';
 
-export type Credential = { id: string; name: string; kind: CredentialKind };
+export type Credential = {
+  id: string;
+  name: string;
+  kind: CredentialKind;
+  /** The uninstalled plan that is the credential's only user. Older Slipway servers omit this field. */
+  replaceableFor?: string | null;
+};
 
 /**
  * The file's plan as Slipway would store it: with the ids of credentials in place of their names.

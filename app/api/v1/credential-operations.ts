@@ -13,7 +13,11 @@ export const credentialOperations: Operation[] = [
     'listCredentials',
     'Lists credentials without their secrets.',
     readings.readCredentials,
-    z.array(credential),
+    z.array(
+      describedSchema(
+        'The credential without its secret. If you may replace it and only one uninstalled plan uses it, `replaceableFor` is that plan’s ID',
+      ),
+    ),
   ),
   operation(
     'POST /credentials',

@@ -1,9 +1,12 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { sampleBackupRunbook } from '@/lib/operations/back-up-platform/testing/samples';
+import { samplePlan } from '@/lib/plan/samples';
 import { goldenInput } from '@/lib/runbook/testing';
+import { stopQueue } from '@/lib/runs/queue';
 import { insertPlan } from '@/lib/runs/testing';
+import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
-import { readPlatformBackups, readRun, readRuns } from './readings';
+import { readCredentials, readPlatformBackups, readRun, readRuns } from './readings';
 
 vi.mock('@/lib/operations/back-up-platform/overview', () => ({
   backupOverview: async () => ({
@@ -47,7 +50,10 @@ beforeAll(async () => {
     });
   }
 }, 300_000);
-afterAll(() => database.close());
+afterAll(async () => {
+  await stopQueue();
+  await database.close();
+});
 
 test.each(runs)('reports the %s run as %s, alone and in the list', async (id, state, _stored, attempts) => {
   const expected = { id, state, partial: attempts.at(-1) === 'failed' };
@@ -70,3 +76,19 @@ test('a partial backup appears in `list`, but not in `backups`', async () => {
     list: [{ partial: true }, { partial: false }],
   });
 });
+
+test('a credential is replaceable only while one uninstalled plan uses it', async () => {
+  await database.db.plan.deleteMany();
+  const { id } = await database.db.credential.create({
+    data: { name: 'ops', kind: 'password', sealed: '', fingerprint: '' },
+  });
+  const document = samplePlan(({ hosts }) => {
+    for (const host of hosts) host.ssh.credential = id;
+  });
+  const replaceableFor = async (role: 'operator' | 'viewer') =>
+    (await readCredentials.definition.handler({}, { ...user, role }))[0]?.replaceableFor;
+  const { planId } = await createPlan({ document, userId: 'u' });
+  expect([await replaceableFor('operator'), await replaceableFor('viewer')]).toEqual([planId, null]);
+  await createPlan({ document, userId: 'u' });
+  expect(await replaceableFor('operator')).toBeNull();
+}, 120_000);

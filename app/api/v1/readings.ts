@@ -6,6 +6,7 @@ import { resolveEdit } from '@/app/plans/resolve-edit';
 import { ActionFailure } from '@/lib/auth/action-failure';
 import { listPendingLinks } from '@/lib/auth/open-links';
 import { listPeople } from '@/lib/auth/people';
+import { allowed } from '@/lib/auth/permissions';
 import { lastRestore } from '@/lib/backups/restore';
 import { backupFolders, backupState, readSchedule } from '@/lib/backups/worker';
 import { readCurrentClusterView } from '@/lib/cluster/cluster-now';
@@ -36,6 +37,7 @@ import { listDeletedPlans } from '@/lib/store/deleted-plans';
 import { listHostKeys } from '@/lib/store/host-keys';
 import { isPassive } from '@/lib/store/passive';
 import { getPlan, listPlans, type StoredPlan } from '@/lib/store/plans';
+import { draftPlansByCredential } from './draft-credentials';
 import { readOnlyAction } from './operation';
 import { plainText } from './plain-text';
 
@@ -171,7 +173,10 @@ export const checkHost = readOnlyAction('host:connect', z.object({ host: hostSch
   checkHostAndSaveFacts(host, user),
 );
 
-export const readCredentials = readOnlyAction('credential:read', nothing, () => listCredentials());
+export const readCredentials = readOnlyAction('credential:read', nothing, async (_input, user) => {
+  const drafts = allowed(user, 'credential:write') ? await draftPlansByCredential() : null;
+  return (await listCredentials()).map((each) => ({ ...each, replaceableFor: drafts?.get(each.id) ?? null }));
+});
 export const readHostKeys = readOnlyAction('credential:read', nothing, () => listHostKeys());
 export const readPeople = readOnlyAction('people:write', nothing, () => listPeople());
 export const readLinks = readOnlyAction('people:write', nothing, () => listPendingLinks());
