@@ -48,7 +48,7 @@ test('“What if” initially shows the grade and the minimal failure sets', asy
   await page.getByRole('radio', { name: 'What if' }).click();
   await expect(heading('Fault tolerance of this plan')).toBeFocused();
   await expect(page.getByText('Kubernetes survives losing any host, but other services don’t')).toBeVisible();
-  const storage = page.getByRole('row', { name: /^Storage: reads, writes/ });
+  const storage = page.getByRole('row', { name: /^Storage I\/O/ });
   await expect(storage.getByRole('button')).toHaveText(['node-2']);
   await expect(page.getByRole('row', { name: /^etcd quorum/ }).getByRole('button')).toHaveText([
     'any 2 of 3: node-1, node-2, node-3',

@@ -1,3 +1,4 @@
+import { get } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { connect, createSecureContext } from 'node:tls';
 
@@ -32,4 +33,14 @@ export function silenceOf(stream: Duplex, port: number, host: string, withinMs: 
       end(/^(ERR_SSL|EPROTO)/.test(error.code ?? '') ? '' : (error.code ?? error.message)),
     );
   });
+}
+
+/** The status of a GET request on the connection, which is then closed; null without a response. */
+export function httpStatusOf(stream: Duplex, host: string, path: string, withinMs: number): Promise<number | null> {
+  return new Promise<number | null>((resolve) => {
+    const request = { createConnection: () => stream, path, headers: { host } };
+    get({ ...request, signal: AbortSignal.timeout(withinMs) }, ({ statusCode }) => resolve(statusCode ?? null))
+      .on('error', () => resolve(null))
+      .on('close', () => resolve(null));
+  }).finally(() => stream.destroy());
 }

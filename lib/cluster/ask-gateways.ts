@@ -1,22 +1,11 @@
-import { get } from 'node:http';
-import type { Duplex } from 'node:stream';
 import { checkRoute } from '@/lib/plan/rainbond/gateway';
 import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { connectFromHost, NoConnection } from '@/lib/preflight/probes/services/reach';
+import { httpStatusOf } from './answers';
 import type { ControlPlaneRoute } from './control-plane-route';
 import type { GatewayReading } from './readings';
 
 const deadlineMs = 3_000;
-
-/** The HTTP status of the check route; null without a response. */
-function statusOf(stream: Duplex, gateway: string): Promise<number | null> {
-  return new Promise<number | null>((resolve) => {
-    const request = { createConnection: () => stream, path: `/${gateway}`, headers: { host: checkRoute.host } };
-    get({ ...request, signal: AbortSignal.timeout(deadlineMs) }, ({ statusCode }) => resolve(statusCode ?? null))
-      .on('error', () => resolve(null))
-      .on('close', () => resolve(null));
-  }).finally(() => stream.destroy());
-}
 
 /**
  * Requests the health check route from each gateway over the cluster network.
@@ -35,7 +24,7 @@ export function probeGateways(
       hostsWithRole(plan, 'gateway').map(async (host) => {
         try {
           const stream = await connectFromHost(connection, internalAddressOf(host), 80, { signal, deadlineMs });
-          return { host: host.name, status: await statusOf(stream, host.name) };
+          return { host: host.name, status: await httpStatusOf(stream, checkRoute.host, `/${host.name}`, deadlineMs) };
         } catch (error) {
           if (error instanceof NoConnection) return { host: host.name, status: null };
           throw error;

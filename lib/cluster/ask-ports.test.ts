@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
 import { HostPool } from '@/lib/hosts/pool';
@@ -93,4 +95,16 @@ it('distinguishes ports blocked by a firewall from ports that are down', async (
 
 it('returns no result for a refused port that can’t be rechecked from a cluster host', async () => {
   await expect(probeEntryPorts(noHosts(), '127.0.0.1', [await refusing()], signal)).rejects.toThrow();
+});
+
+it.each([
+  [200, 'degraded', '127.0.70.1'],
+  [500, 'down', '127.0.70.2'],
+])('while the database seems down, a console that answers HTTP %i is %s', async (status, state, address) => {
+  const server = createHttpServer(({ url }, response) => response.writeHead(url === '/' ? 200 : status).end());
+  await once(server.listen(7070, address), 'listening');
+  closing.push(() => server.close());
+  const entry = successfulReading(await probeEntryPorts(noHosts(), address, [7070], signal), 0);
+  const { capabilities } = sampleClusterView({ mysql: 0, readings: { entry } });
+  expect(capabilities.find(({ id }) => id === 'rainbond-console')).toMatchObject({ state, because: 'database' });
 });

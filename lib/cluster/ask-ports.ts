@@ -1,7 +1,8 @@
 import { connect } from 'node:net';
 import { connectFromHost, NoConnection } from '@/lib/preflight/probes/services/reach';
-import { silenceOf } from './answers';
+import { httpStatusOf, silenceOf } from './answers';
 import type { ControlPlaneRoute } from './control-plane-route';
+import { consolePort } from './entry-ports';
 import type { EntryPort, EntryReading } from './readings';
 
 /**
@@ -35,7 +36,7 @@ function connectDirectly(address: string, port: number, withinMs: number): Promi
  *
  * @throws HostError if a port looks closed and no host is reachable
  */
-export async function probeEntryPorts(
+async function probePorts(
   route: ControlPlaneRoute,
   address: string,
   ports: number[],
@@ -67,4 +68,26 @@ export async function probeEntryPorts(
     });
     return { address, from: host, ports: await Promise.all(asked) };
   });
+}
+
+/** The console's own readiness check. Its start page also responds without a database. */
+const consoleCheckPath = '/console/config/info';
+
+/** Probes the ports, and then whether the Rainbond console serves requests. @throws HostError as `probePorts` does */
+export async function probeEntryPorts(
+  route: ControlPlaneRoute,
+  address: string,
+  ports: number[],
+  signal: AbortSignal,
+): Promise<EntryReading> {
+  const reading = await probePorts(route, address, ports, signal);
+  const found = reading.ports.find(({ port, open }) => port === consolePort && open);
+  if (!found) return reading;
+  const options = { signal, deadlineMs: deadlineMs.throughHost };
+  const stream = found.onlyFromHost
+    ? await route.use((host) => connectFromHost(host, address, consolePort, options)).catch(() => null)
+    : connect({ host: address, port: consolePort });
+  const host = address.includes(':') ? `[${address}]` : address;
+  if (stream && (await httpStatusOf(stream, host, consoleCheckPath, options.deadlineMs)) === 200) found.serving = true;
+  return reading;
 }

@@ -2,6 +2,8 @@ import { isVirtual } from '@/lib/modules/entry/of-plan';
 import { consoleTlsOf } from '@/lib/plan/rainbond/console-tls';
 import { hostsWithRole, internalAddressOf, type Plan } from '@/lib/plan/schema';
 
+export const consolePort = 7070;
+
 /** The address that application clients connect to; '' if the plan has none. */
 export function applicationAddress({ entry: { application } }: Plan): string {
   return application.kind === 'none' ? '' : application.address;
@@ -19,7 +21,7 @@ export function probedAddress(plan: Plan): string {
  */
 export function entryPorts({ rainbond }: Plan): number[] {
   if (rainbond.kind === 'none') return [];
-  return [80, 443, 6060, ...(rainbond.console ? [7070] : []), 8443];
+  return [80, 443, 6060, ...(rainbond.console ? [consolePort] : []), 8443];
 }
 
 /** The application entry's virtual IP; null for other kinds of entry. */
@@ -34,5 +36,5 @@ export function consoleAddress(plan: Plan): string | null {
   if (tls) return `https://${tls.domain}`;
   const address = applicationAddress(plan) || hostsWithRole(plan, 'gateway')[0]?.address;
   if (!address) return null;
-  return `http://${address.includes(':') ? `[${address}]` : address}:7070`;
+  return `http://${address.includes(':') ? `[${address}]` : address}:${consolePort}`;
 }

@@ -44,6 +44,8 @@ export type EntryPort = {
   found: string;
   /** The port responds to a cluster host, but not to Slipway. */
   onlyFromHost?: true;
+  /** The Rainbond console on this port answered a request that needs its database. */
+  serving?: true;
 };
 export type EntryReading = {
   address: string;

@@ -14,7 +14,7 @@ export class LoginFailureBackoff {
   readonly #refused = new Map<string, { error: HostError; until: number }>();
 
   /** Rethrows a recent authentication error without contacting the host, unless the credential has changed. */
-  async guard<T>(target: HostTarget, signIn: () => Promise<T>, now = Date.now()): Promise<T> {
+  async guard<T>(target: HostTarget, signIn: () => Promise<T>, now = performance.now()): Promise<T> {
     for (const [key, { until }] of this.#refused) if (until <= now) this.#refused.delete(key);
     const key = createHash('sha256').update(JSON.stringify(target)).digest('hex');
     const known = this.#refused.get(key);

@@ -25,7 +25,7 @@ export type CapabilityStatus = {
   silentSince: number | null;
   /** Why the check failed, as in `Reading`; '' otherwise. */
   problem: string;
-  /** The root cause, if the capability is down because of a failed dependency. */
+  /** The root cause, if the capability is down or degraded because of a failed dependency. */
   because?: CapabilityId;
   /** The replicated services or volumes behind `detail`, if the reading names their hosts. */
   members?: Members[] | undefined;

@@ -154,7 +154,7 @@ export class ApplicationReader {
       volumes.length,
       nodes.map(({ ready }) => ready),
     ].join();
-    if (after === this.#polled.after && Date.now() - this.#polled.at < maxAgeMs) return;
+    if (after === this.#polled.after && Math.abs(Date.now() - this.#polled.at) < maxAgeMs) return;
 
     const { planId, fetchDisplayNames, signal, changed } = this.#options;
     const parts = [

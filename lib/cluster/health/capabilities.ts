@@ -1,5 +1,6 @@
 import { assess } from '@/lib/plan/availability/assess';
 import { failureOf } from '@/lib/plan/availability/failure';
+import { consolePort } from '../entry-ports';
 import { installedModel } from '../installed-model';
 import { failsOnlyOn } from '../members';
 import { gatewayFaults, isGatewayFaultOn } from '../now/entry';
@@ -24,14 +25,20 @@ export function capabilityProblems(cluster: Cluster, view: ClusterView, hostsDow
   const { capabilities, api, maintenance = [] } = view;
   const action = openCluster(cluster.planId);
   const outage = capabilities.some(({ id, state }) => id === 'kubernetes-api' && state === 'down');
+  const consoleDown = capabilities.some(({ id, state }) => id === 'rainbond-console' && state === 'down');
   const away = api.state === 'away';
 
   const problems = capabilities.flatMap((now): Problem[] => {
     const { id, state, members, otherFaults = [] } = now;
     const detail = [now.detail, ...otherFaults].find((each) => !isGatewayFaultOn(maintenance, each)) ?? now.detail;
-    const dependents = capabilities.filter(({ because }) => because === id).map((each) => each.id);
+    const dependents = capabilities
+      .filter((each) => each.because === id && each.state === 'down')
+      .map((each) => each.id);
     const about = { id: `${state}/${id}`, capability: { id, detail, dependents }, values: {}, action };
-    if (state === 'down' && !now.because) {
+    // Each of these is reported as part of another problem.
+    if (now.because || (consoleDown && detail.key === 'entrySome' && detail.values.ports === `${consolePort}`))
+      return [];
+    if (state === 'down') {
       const back = predicted?.find(({ capability }) => capability === id)?.back;
       const holdSeconds = 40 + (back?.kind === 'seconds' ? back.to : 0);
       const repair = repairActionFor(cluster, view, now);
@@ -70,7 +77,7 @@ export function capabilityProblems(cluster: Cluster, view: ClusterView, hostsDow
       action,
     });
   }
-  const hidden = capabilities.filter((each) => isCheckPending(each) || each.because);
+  const hidden = capabilities.filter((each) => isCheckPending(each) || (each.because && each.state === 'down'));
   return {
     problems,
     undecided: [

@@ -22,12 +22,12 @@ export type DescribedProblem = { title: string; cause: string; action: { label: 
 /** Translates a health problem into the user's language. */
 export function describeProblem(
   t: Translator,
-  { kind, values, capability, missing, action }: Problem,
+  { kind, values, capability, missing, action, flapping }: Problem,
 ): DescribedProblem {
-  const all: Values = { stuck: 0, ...values };
+  const all: Values = { stuck: 0, limit: 0, ...values };
   const own = internalCheckErrors.find((each) => each === values.found);
   if (own) all.found = textOf(t, `cluster.problems.${own}`);
-  if (capability) {
+  if (capability && kind !== 'disk') {
     const { id, detail, dependents } = capability;
     // The count selects the plural verb form, as in “Builds are down”.
     all.nameCount = id === 'builds' ? 2 : 1;
@@ -43,8 +43,10 @@ export function describeProblem(
   if (kind === 'slipway-backup' && values.code)
     all.found = textOf(t, `settings.backups.problems.${values.code}`, values);
   if (values.operation) all.operation = textOf(t, `operations.${values.operation}.name`);
+  const onlyVolumes = capability?.detail.values.platformClaims !== undefined;
+  const title = textOf(t, onlyVolumes ? 'health.volumesDown' : `health.problems.${kind}.title`, all);
   return {
-    title: textOf(t, `health.problems.${kind}.title`, all),
+    title: flapping ? textOf(t, 'health.flapping', { title, ...flapping }) : title,
     cause: textOf(t, `health.problems.${kind}.cause`, all),
     action: { label: textOf(t, `health.actions.${action.name}`, all), href: action.href },
   };

@@ -4,7 +4,9 @@ import { languages } from '@/lib/i18n/languages';
 import { textsOf } from '@/lib/i18n/messages';
 import { operationLink } from '@/lib/operations/link';
 import { samplePlan } from '@/lib/plan/samples';
+import { planSchema } from '@/lib/plan/schema';
 import { emptyReading, failedReading, successfulReading } from '../reading';
+import type { StorageReading } from '../readings';
 import { describeNextFailure, describeProblem, type Translator } from './describe';
 import { healthOf } from './health';
 import { isUndecided } from './problem';
@@ -173,4 +175,53 @@ it.each([
   expect(healthIn({ readings: { rainbond } }).problems.map((problem) => describeProblem(t, problem))).toMatchObject([
     { title: 'Builds are down', cause },
   ]);
+});
+
+const entryWith = (consolePort: { open: boolean; serving?: true }) => {
+  const ports = [
+    { port: 80, open: true },
+    { port: 7070, ...consolePort },
+  ].map((each) => ({ ...each, ms: 1, found: '' }));
+  return successfulReading({ address: 'entry', from: '', ports }, 0);
+};
+
+it('a console that answers is neither listed as down nor a second problem', () => {
+  const health = healthIn({ readings: { ...nfsDown, entry: entryWith({ open: true, serving: true }) } });
+  expect(health.problems.map(({ id }) => id)).toEqual(['down/storage-io']);
+  expect(health.problems[0]?.capability?.dependents).not.toContain('rainbond-console');
+  expect(isUndecided('down/rainbond-console', health.undecided)).toBe(false);
+});
+
+it('a closed console port is one problem', () => {
+  expect(idsIn({ readings: { entry: entryWith({ open: false }) } })).toEqual(['down/rainbond-console']);
+});
+
+describe('on Longhorn', () => {
+  const plan = planSchema.parse({ ...mysqlGroupSamplePlan, storage: { kind: 'longhorn' } });
+  const t = createTranslator({ locale: 'en', messages: textsOf('en') }) as Translator;
+  const described = (storage: StorageReading, ...disks: ReturnType<typeof disk>[]) =>
+    healthIn({
+      plan,
+      readings: { ...withDisks(...disks).readings, storage: successfulReading(storage, 0) },
+    }).problems.map((problem) => describeProblem(t, problem));
+
+  it('faulted volumes are one problem with a way out', () => {
+    const faulted = ['rbd-system/minio-data-minio-0', 'shop/db'];
+    expect(described({ state: 'down', found: faulted.join(), faulted })).toMatchObject([
+      {
+        title: 'Some volumes are unavailable',
+        cause: expect.not.stringContaining('as a result'),
+        action: { label: 'See how to recover volumes' },
+      },
+    ]);
+  });
+
+  it('a full disk is one problem, unless another disk of the host is full too', () => {
+    const full = disk('node-1', 81);
+    const storage: StorageReading = { state: 'up', found: '', disks: { 'node-1': full }, limitPercent: 90 };
+    expect(described(storage, full)).toMatchObject([
+      { title: '/ on node-1 is 81 % full', cause: expect.stringContaining('From 90 %, Longhorn') },
+    ]);
+    expect(described(storage, { ...full, name: '/boot', used: 9, of: 10 })).toHaveLength(2);
+  });
 });

@@ -8,7 +8,13 @@ import { applicableUpkeep, claimProblems } from './claims';
 import { entryCertificateProblems } from './entry-certificates';
 import { hostProblems } from './hosts';
 import { leftoverReplicaProblems } from './leftover-replicas';
-import { certificateProblems, diskProblems, etcdSpaceProblems, volumeCapacityProblems } from './limits';
+import {
+  certificateProblems,
+  diskProblems,
+  etcdSpaceProblems,
+  mergeDiskProblems,
+  volumeCapacityProblems,
+} from './limits';
 import { deferDemotions, withMaintenance } from './maintenance';
 import { type NextFailure, nextFailures } from './next-failure';
 import { availability, type Findings, type Problem, problemKinds } from './problem';
@@ -74,7 +80,9 @@ export function healthOf({ view, upkeep = [], now, ...cluster }: Input): Health 
     undecided: parts.flatMap((part) => part.undecided),
   });
   const recorded = deferDemotions(applicableUpkeep(upkeep, view), view, hostsDown);
-  const problems = [...found.problems, ...recorded.problems].toSorted((a, b) => rank(a) - rank(b));
+  const problems = [...mergeDiskProblems(found.problems, view), ...recorded.problems].toSorted(
+    (a, b) => rank(a) - rank(b),
+  );
   const state = stateOf(view, problems);
   return {
     state,

@@ -11,7 +11,8 @@ const limits = { host: { warning: diskWarningPercent, critical: 85 }, volume: { 
 /** Percentage points that usage must fall below the threshold to resolve a disk problem. Prevents flapping alerts. */
 const hysteresis = 3;
 
-const placeOf = ({ kind, host }: DiskUse) => (kind === 'volume' ? 'volume/' : `disk/${host}/`);
+const idOf = ({ kind, host, name }: DiskUse) =>
+  `${kind === 'volume' ? 'volume' : `disk/${host}`}/${encodeURIComponent(name)}`;
 
 const storageSettings = ({ planId }: Cluster): ProblemAction => ({
   name: 'storage-settings',
@@ -54,7 +55,7 @@ export function diskProblems(cluster: Cluster, view: ClusterView): Findings {
   const undecided = unread.flatMap(({ name }) => [`disk/${name}/`, 'volume/']);
   const problems = view.disks.flatMap((disk): Problem[] => {
     const { kind, host, name, used, of, inodes } = disk;
-    const id = `${placeOf(disk)}${encodeURIComponent(name)}`;
+    const id = idOf(disk);
     const { warning, critical } = kind === 'volume' ? limits.volume : limits.host;
     const bytes = used / of;
     const percent = Math.floor(100 * Math.max(bytes, inodes ?? 0));
@@ -94,4 +95,33 @@ export function etcdSpaceProblems(cluster: Cluster, { etcdSpace }: ClusterView):
     problems: [{ id, topic: id, kind: id, severity: 'warning', values, action, holdSeconds: 0 }],
     undecided: [],
   };
+}
+
+/**
+ * A full Longhorn disk is seen by `df`, by Longhorn, and as a lack of room for volumes. This reports it once, as the
+ * host's disk problem with Longhorn's limit.
+ */
+export function mergeDiskProblems(problems: Problem[], { nodes, disks, volumeRoom }: ClusterView): Problem[] {
+  const full = nodes.flatMap(({ name, volumeDisk }) =>
+    volumeDisk && 100 * volumeDisk.used >= diskWarningPercent * volumeDisk.of
+      ? [{ host: name, size: volumeDisk.of }]
+      : [],
+  );
+  // Longhorn doesn't name the mount point. The sizes differ by the filesystem's reserved blocks.
+  const reported = full.map(({ host, size }) => {
+    const same = disks.filter(
+      (disk) => disk.kind !== 'volume' && disk.host === host && Math.abs(disk.of / size - 1) < 0.1,
+    );
+    return problems.find(({ id }) => same.some((disk) => idOf(disk) === id));
+  });
+  if (reported.length === 0 || reported.includes(undefined)) return problems;
+  const longhorn = problems.find((each) => each.capability?.detail.key === 'volumeDisksFull');
+  const capability = longhorn?.capability;
+  return problems
+    .filter((each) => each !== longhorn && !(each.id === 'volume-room/low' && volumeRoom?.disksFull))
+    .map((each) =>
+      capability && reported.includes(each)
+        ? { ...each, capability, values: { ...each.values, limit: Number(capability.detail.values.limit) } }
+        : each,
+    );
 }

@@ -49,6 +49,7 @@ const actionNames = [
   'storage-settings',
   'rainbond-settings',
   'free-space',
+  'recover-volume',
   'remove-leftover-replicas',
   'restore-etcd',
   'defragment-etcd',
@@ -90,6 +91,8 @@ export type Problem = {
   explainedBy?: string[];
   /** For `backup-partial`: the first missing parts, as in the backup's manifest. */
   missing?: Record<'what' | 'name' | 'why' | 'detail', string>[];
+  /** In alerts and the timeline, how often a flapping problem has occurred. */
+  flapping?: { count: number; minutes: number };
   action: ProblemAction;
   /** How long the problem must last before it alerts, which filters out failovers and restarts. */
   holdSeconds: number;

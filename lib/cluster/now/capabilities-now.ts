@@ -5,7 +5,7 @@ import type { CapabilityStatus } from '../view';
 import { withDependencies } from './dependents';
 import { applicationEntry } from './entry';
 import { etcdQuorum, kubernetesApi, scheduling } from './kubernetes';
-import { builds, database, hasUnmanagedConsole, rainbondConsole, registry } from './rainbond';
+import { builds, database, hasUnmanagedConsole, rainbondConsole, registry, withConsoleResponse } from './rainbond';
 import type { ObservedCluster, StatusEvaluator } from './say';
 import { storageIo } from './storage';
 
@@ -29,5 +29,5 @@ export function evaluateCapabilities(seen: ObservedCluster): CapabilityStatus[] 
   const model = installedModel(seen.plan);
   const own = servedCapabilities(model).flatMap((id) => judges[id]?.(seen) ?? []);
   if (hasUnmanagedConsole(seen.plan, seen.readings.rainbond.value)) own.push(rainbondConsole(seen));
-  return withDependencies(model, own);
+  return withDependencies(model, own).map((now) => withConsoleResponse(now, seen.readings));
 }

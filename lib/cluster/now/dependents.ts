@@ -2,26 +2,17 @@ import { type AvailabilityModel, capabilityOf } from '@/lib/plan/availability/mo
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import type { CapabilityStatus } from '../view';
 
-/** The claims of Rainbond's components, by the capability that they serve. Others may serve any capability. */
-const servedByClaim: [RegExp, CapabilityId | null][] = [
-  [/rbd-hub|minio/, 'registry'],
-  [/rbd-app-ui/, 'rainbond-console'],
-  [/rbd-packages/, 'builds'],
-  [/rbd-db/, 'database'],
-  [/rbd-monitor/, null],
-];
-
-function serves(claim: string, id: CapabilityId): boolean {
-  const known = servedByClaim.find(([name]) => name.test(claim));
-  return !known || known[1] === id;
-}
+/** The claims that each capability's components mount. Rainbond 5 shares `grdata` between its API and builders. */
+const claimsOf: Partial<Record<CapabilityId, RegExp>> = {
+  registry: /rbd-hub/,
+  database: /rbd-db/,
+  builds: /rbd-chaos|rbd-packages|rbd-etcd|grdata/,
+  'rainbond-console': /rbd-app-ui|rbd-api|rbd-etcd|grdata/,
+};
 
 /** A missing StorageClass leaves volumes mounted, and a faulted volume stops only the component that uses it. */
 function spreads({ state, detail: { key, values } }: CapabilityStatus, to: CapabilityId): boolean {
-  if (values.platformClaims !== undefined)
-    return String(values.platformClaims)
-      .split(' ')
-      .some((claim) => claim !== '' && serves(claim, to));
+  if (values.platformClaims !== undefined) return claimsOf[to]?.test(String(values.platformClaims)) ?? false;
   return state === 'down' && key !== 'classMissing';
 }
 
@@ -32,7 +23,8 @@ export function withDependencies(model: AvailabilityModel, own: CapabilityStatus
       const root = rootOf(need) ?? own.find((each) => each.id === need && spreads(each, id));
       if (root) return root;
     }
-    return undefined;
+    // The model omits storage for some capabilities whose components have a volume.
+    return own.find((each) => each.detail.values.platformClaims !== undefined && spreads(each, id));
   };
   return own.map((now) => {
     const root = rootOf(now.id);

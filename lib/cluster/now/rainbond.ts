@@ -1,7 +1,10 @@
 import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import { status } from '@/lib/modules/lists/status';
 import type { Plan } from '@/lib/plan/schema';
+import { consolePort } from '../entry-ports';
 import { current } from '../reading';
+import type { Readings } from '../readings';
+import type { CapabilityStatus } from '../view';
 import { componentOf, ofComponent } from './of-service';
 import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './say';
 
@@ -43,8 +46,16 @@ export const rainbondConsole: StatusEvaluator = (known) => {
   if (pods.state === 'down') return pods;
   const seen = current(entry);
   if (!seen) return unknownStatus(id, [entry]);
-  const port = seen.ports.find((each) => each.port === 7070);
+  const port = seen.ports.find((each) => each.port === consolePort);
   if (port && !port.open)
-    return capabilityStatus(id, [rainbond, entry], 'down', 'consoleShut', { address: `${seen.address}:7070` });
+    return capabilityStatus(id, [rainbond, entry], 'down', 'consoleShut', {
+      address: `${seen.address}:${consolePort}`,
+    });
   return pods;
 };
+
+/** A successful request overrules an outage that was inferred from pod states or dependencies. */
+export function withConsoleResponse(now: CapabilityStatus, { entry }: Readings): CapabilityStatus {
+  const serves = now.id === 'rainbond-console' && current(entry)?.ports.some(({ serving }) => serving);
+  return serves && now.state === 'down' ? { ...now, state: 'degraded' } : now;
+}
