@@ -62,7 +62,7 @@ export function titleOf(t: Translator, alert: Alert): string {
   const title = line(t, 'title', {
     label: alert.event === 'opened' ? alert.severity : alert.event,
     cluster: alert.cluster.name,
-    problem: first ? describeProblem(t, first).title : '',
+    problem: first ? describeProblem(t, first).title : line(t, 'platformRecovered'),
     stopped: componentsIn(alert, 'down').length > 0 ? 'yes' : 'no',
   });
   return clip(plain(title), 500);
@@ -169,6 +169,7 @@ function footerOf(alert: IncidentAlert, { t, linkBase, timeZone }: Style): strin
   const repairs = [...new Set([...repairable.filter(({ capability }) => capability), ...repairable])].slice(0, 2);
   return [
     ...(run ? [line(t, 'run', { number: run.number, operation: textOf(t, `operations.${run.kind}.name`) })] : []),
+    ...(problems.some(({ flapping }) => flapping) ? [line(t, 'flapping')] : []),
     line(t, 'since', { time }),
     ...repairs.map((problem) => link(describeProblem(t, problem).action)),
     ...pages,

@@ -18,3 +18,8 @@ export const mutedUntil = (mutes: Mutes, planId: string): number | null =>
 export async function setMute(scope: string, until: Date): Promise<void> {
   await db().alertMute.upsert({ where: { scope }, create: { scope, until }, update: { until } });
 }
+
+/** Call this when the clock was set back, which would otherwise extend mutes and revive expired ones. */
+export async function shortenMutes(ms: number): Promise<void> {
+  for (const { scope, until } of await db().alertMute.findMany()) await setMute(scope, new Date(until.getTime() - ms));
+}

@@ -1,3 +1,4 @@
+import { clockStepDetector } from '@/lib/clock-steps';
 import { startPeriodicTask } from '@/lib/cluster/repeat';
 import { log } from '@/lib/log/log';
 import { db } from '@/lib/store/db';
@@ -11,6 +12,19 @@ import { send } from './send';
 
 /** Retries for a day, with exponential backoff from 5 s to 5 min. */
 const retry = { firstMs: 5_000, longestMs: 300_000, forMs: 86_400_000 };
+
+const retryDelayMs = (attempts: number, failure: DeliveryFailure | null): number =>
+  failure
+    ? Math.max(
+        Math.min(failure.waitSeconds ?? 0, 3_600) * 1000,
+        Math.min(retry.firstMs * 2 ** (attempts - 1), retry.longestMs),
+      )
+    : 0;
+
+type Pause = { until: number; ms: number };
+/** A pause that starts in the future is void: the clock was set back. */
+const isPaused = (pause: Pause | undefined, now: number): boolean =>
+  pause !== undefined && now < pause.until && now >= pause.until - pause.ms;
 
 /** Queues alerts for every channel, in the transaction that records their incident: neither is stored without the other. */
 export async function enqueue(transaction: Prisma.TransactionClient, alerts: Alert[]): Promise<void> {
@@ -27,24 +41,28 @@ export async function enqueue(transaction: Prisma.TransactionClient, alerts: Ale
 export class Outbox {
   /** In-flight attempts by channel, so that a hanging receiver doesn't delay the others. */
   readonly #sending = new Map<string, Promise<void>>();
-  /** The earliest time that each channel's rate limit allows another message. */
-  readonly #freeAt = new Map<string, number>();
+  /** The pause that each channel's rate limit requires before another message. */
+  readonly #pauses = new Map<string, Pause>();
 
   /** Starts the alert deliveries that are due, without waiting for them. */
-  async round(now = Date.now()): Promise<void> {
+  async round(now = Date.now(), clockStepMs = 0): Promise<void> {
+    // Otherwise a step forward would use up the retry period.
+    if (clockStepMs !== 0)
+      await db().alertDelivery.updateMany({ where: { state: 'pending' }, data: { createdAt: new Date(now) } });
     // Record the busy channels before the query, or a delivery that finishes during it would appear to be pending.
     const busy = [...this.#sending.keys()];
     // Skip partial retries that aren't due, so that one full mailbox doesn't delay messages to other recipients.
     const heads = await db().$queryRaw<{ id: number; channelId: string }[]>`
       SELECT min(id) AS id, channel_id AS "channelId" FROM alert_delivery
-      WHERE state = 'pending' AND (failure->'retryTo' IS NULL OR due_at <= ${new Date(now).toISOString()}::timestamp)
+      WHERE state = 'pending' AND (failure->'retryTo' IS NULL OR due_at <= ${new Date(now).toISOString()}::timestamp
+        OR due_at > ${new Date(now + retry.longestMs).toISOString()}::timestamp)
       GROUP BY channel_id`;
     if (heads.length > 0 && (await isPassive())) return;
     for (const { id, channelId } of heads) {
-      if (busy.includes(channelId) || now < (this.#freeAt.get(channelId) ?? 0)) continue;
+      if (busy.includes(channelId) || isPaused(this.#pauses.get(channelId), now)) continue;
       const attempt = this.#attempt(id, now)
         .catch((error: Error) => {
-          this.#freeAt.set(channelId, now + 60_000);
+          this.#pauses.set(channelId, { until: now + 60_000, ms: 60_000 });
           log('warn', 'alerts', 'delivery interrupted', { channel: channelId, error: error.message });
         })
         .finally(() => this.#sending.delete(channelId));
@@ -57,17 +75,20 @@ export class Outbox {
   }
 
   async #attempt(id: number, now: number): Promise<void> {
-    const delivery = await db().alertDelivery.findFirst({ where: { id, dueAt: { lte: new Date(now) } } });
+    const delivery = await db().alertDelivery.findFirst({ where: { id } });
     if (!delivery) return;
+    const previous = delivery.failure as DeliveryFailure | null;
+    if (isPaused({ until: delivery.dueAt.getTime(), ms: retryDelayMs(delivery.attempts, previous) }, now)) return;
     const channel = await openChannel(delivery.channelId);
-    const retryTo = (delivery.failure as DeliveryFailure | null)?.retryTo;
+    const retryTo = previous?.retryTo;
     if (retryTo && !(await newestMessages(delivery.channelId)).some((newest) => newest.id === id)) {
       await db().alertDelivery.updateMany({ where: { id }, data: { state: 'failed' } });
       return;
     }
     const refusal = await send(withRecipients(channel, retryTo), delivery.alert as Alert);
     const failure = refusal && { retryTo, ...refusal };
-    this.#freeAt.set(delivery.channelId, now + (channel.kind === 'smtp' ? 0 : protocols[channel.kind].gapMs));
+    const ms = channel.kind === 'smtp' ? 0 : protocols[channel.kind].gapMs;
+    this.#pauses.set(delivery.channelId, { until: now + ms, ms });
     const data = afterAttempt(delivery, failure, now);
     await db().alertDelivery.updateMany({ where: { id }, data });
     if (!failure) await requeue(delivery.channelId, now, 'expired');
@@ -106,15 +127,15 @@ async function requeue(channelId: string, now: number, which: 'expired' | 'all')
 
 function afterAttempt({ attempts, createdAt }: AlertDelivery, failure: DeliveryFailure | null, now: number) {
   if (!failure) return { state: 'sent', attempts: attempts + 1, failure: Prisma.DbNull };
-  const asked = Math.min(failure.waitSeconds ?? 0, 3_600) * 1000;
-  const dueAt = new Date(now + Math.max(asked, Math.min(retry.firstMs * 2 ** attempts, retry.longestMs)));
+  const dueAt = new Date(now + retryDelayMs(attempts + 1, failure));
   const over = failure.final || now - createdAt.getTime() >= retry.forMs;
   return { state: over ? 'failed' : 'pending', attempts: attempts + 1, failure, dueAt };
 }
 
 export function startOutbox(): { stop: () => Promise<void> } {
   const outbox = new Outbox();
-  const stopRounds = startPeriodicTask(1_000, () => outbox.round());
+  const clockStep = clockStepDetector();
+  const stopRounds = startPeriodicTask(1_000, () => outbox.round(Date.now(), clockStep()));
   return {
     stop: async () => {
       await stopRounds();

@@ -57,13 +57,14 @@ function documentOf(alert: Alert, message: Message, t: Translator, linkBase: str
   } = alert;
   const problems = alert.problems.map((problem) => {
     const { title, cause, action } = describeProblem(t, problem);
-    const { id, kind } = problem;
+    const { id, kind, flapping } = problem;
     return {
       id,
       kind,
       severity: problem.severity,
       title,
       cause,
+      flapping,
       action: action.label,
       url: `${linkBase}${action.href}`,
     };

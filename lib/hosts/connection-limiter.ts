@@ -104,7 +104,7 @@ export class ConnectionLimiter {
   /** Starts queued connections in order as the limits allow, and schedules the next pass. */
   #admit(): void {
     clearTimeout(this.#timer);
-    const now = Date.now();
+    const now = performance.now();
     let soonest = Number.POSITIVE_INFINITY;
     const stay: Waiting[] = [];
     for (const each of this.#waiting) {
@@ -140,7 +140,7 @@ export async function connectWithRetries<T>(
   work: () => Promise<T>,
   { signal, values, patienceMs }: { signal: AbortSignal; values: HostErrorValues; patienceMs: number },
 ): Promise<T> {
-  const until = Date.now() + patienceMs;
+  const until = performance.now() + patienceMs;
   for (let tries = 1; ; tries++) {
     try {
       return await limiter.pass(at, work, signal, values);
@@ -148,7 +148,7 @@ export async function connectWithRetries<T>(
       if (!(error instanceof HostError) || error.code !== 'dropped' || signal.aborted) throw error;
       const longest = Math.min(dropPause.first * 2 ** (tries - 1), dropPause.longest);
       const ms = longest * (0.5 + Math.random() / 2);
-      if (Date.now() + ms > until) throw new HostError('dropped', { ...error.values, tries }, { cause: error });
+      if (performance.now() + ms > until) throw new HostError('dropped', { ...error.values, tries }, { cause: error });
       await pause(ms, signal);
     }
   }

@@ -52,7 +52,7 @@ export class HostPool {
   ): Promise<T> {
     const signal = options.signal ? AbortSignal.any([options.signal, this.#closing.signal]) : this.#closing.signal;
     const until =
-      options.connectWithinMs === undefined ? Number.POSITIVE_INFINITY : Date.now() + options.connectWithinMs;
+      options.connectWithinMs === undefined ? Number.POSITIVE_INFINITY : performance.now() + options.connectWithinMs;
     for (;;) {
       const connection = await this.#connected(host, signal, until);
       try {
@@ -83,7 +83,7 @@ export class HostPool {
       } catch (thrown) {
         const error = asHostError(thrown, { host });
         const nextInMs = Math.min(pauses.first * 2 ** (tries - 1), pauses.longest);
-        if (!error.retryable || Date.now() + nextInMs > until) throw error;
+        if (!error.retryable || performance.now() + nextInMs > until) throw error;
         this.#options.onEvent?.({ host, state: 'waiting', error, tries, nextInMs });
         await pause(nextInMs, signal);
       }

@@ -86,7 +86,7 @@ async function feed(channel: ClientChannel, source: Readable): Promise<void> {
 export async function runScript(context: Context, script: string, options: ScriptOptions): Promise<ScriptEnd> {
   options.signal?.throwIfAborted();
   const nonce = randomBytes(16).toString('hex');
-  const started = Date.now();
+  const started = performance.now();
   const command = remoteCommand(context.privilege, nonce, options.deadlineMs / 1000);
   const opened = await openChannel(context, command);
   const { channel, closed } = opened;
@@ -143,7 +143,7 @@ export async function runScript(context: Context, script: string, options: Scrip
               { stdout: out.before.toString(), stderr: err.before.toString() },
             ),
           );
-        else if (isDeadline(exit, options.deadlineMs, Date.now() - started)) reject(deadline());
+        else if (isDeadline(exit, options.deadlineMs, performance.now() - started)) reject(deadline());
         else resolve(exit);
       }, fail);
     });

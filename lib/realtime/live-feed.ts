@@ -76,7 +76,7 @@ export class LiveFeed<State, Message> {
     this.#dirty = true;
     if (this.#reading || this.#state === 'closed') return;
     this.#reading = true;
-    setTimeout(() => void this.#show(), Math.max(0, this.#lastRead + this.#source.everyMs - Date.now()));
+    setTimeout(() => void this.#show(), Math.max(0, this.#source.everyMs - Math.abs(Date.now() - this.#lastRead)));
   }
 
   async #show(): Promise<void> {

@@ -12,7 +12,8 @@ import { type PlanActivity, workOf } from './last-runs';
 import { plannedProblems } from './planned';
 import type { HealthReport } from './reports';
 import { storable } from './storable';
-import { emptyTracking, type Tracking, track } from './track';
+import { emptyTracking, type TrackingContext, track } from './track';
+import type { Tracking } from './tracking';
 import { loadBackupAndTaskProblems } from './upkeep';
 
 export type OpenCluster = { installed: Installed; reader: Pick<ClusterReader, 'view' | 'stop'> };
@@ -45,7 +46,8 @@ export class ClusterWatch {
     this.#cluster = null;
   }
 
-  async look(activity: PlanActivity, muted: boolean, now: number): Promise<void> {
+  async look(activity: PlanActivity, round: Pick<TrackingContext, 'muted' | 'now' | 'clockStepMs'>): Promise<void> {
+    const { muted, now } = round;
     const { id: planId, name, operation } = activity;
     await this.#follow(activity);
     if (!this.#cluster) return;
@@ -62,7 +64,7 @@ export class ClusterWatch {
     const health = healthOf({ planId, plan: installed.plan, view, upkeep, now, operationLink });
     const planned = plannedProblems(installed.plan, view, health, await workOf(activity, now));
     const run = operation.state === 'running' ? { number: operation.number, kind: operation.kind } : undefined;
-    const moment = { now, muted, cluster: { id: planId, name }, planned, run };
+    const moment = { ...round, cluster: { id: planId, name }, planned, run };
     const { tracking, changes, alerts } = track(this.#tracking, health, moment);
     const { undecided: _, ...shown } = health;
     const report: HealthReport = {
@@ -84,7 +86,11 @@ export class ClusterWatch {
       report.disks.length,
       report.applications?.states,
     ]);
-    if (changes.length + alerts.length > 0 || summary !== this.#stored.summary || now - this.#stored.at >= storeMs) {
+    if (
+      changes.length + alerts.length > 0 ||
+      summary !== this.#stored.summary ||
+      Math.abs(now - this.#stored.at) >= storeMs
+    ) {
       const data = { checkedAt: new Date(now), report: storable(report), tracking: storable(tracking) };
       const events = storable(changes).map((change) => ({ ...change, planId, at: new Date(change.at) }));
       await db().$transaction(async (transaction) => {
@@ -121,7 +127,7 @@ export class ClusterWatch {
 
   async #readUpkeep(installed: Installed, after: string, now: number) {
     const known = this.#upkeep;
-    if (known?.after === after && now - known.at < upkeepMs) return known;
+    if (known?.after === after && Math.abs(now - known.at) < upkeepMs) return known;
     try {
       const [problems, backup] = await Promise.all([
         loadBackupAndTaskProblems(installed, now),

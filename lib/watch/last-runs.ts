@@ -43,7 +43,9 @@ const interrupting = [
 /** Returns the plan's running or just finished operation and the hosts that it affects, or null if there is none. */
 export async function workOf({ id, operation }: PlanActivity, now: number): Promise<PlannedWork | null> {
   const { number, kind, state, finishedAt } = operation;
-  if (state !== 'running' && (finishedAt === null || now - finishedAt >= settleMs)) return null;
+  // After the clock is set back, finished work lies in the future. It must not silence alerts until then.
+  const isRecent = (at: number) => Math.abs(now - at) < settleMs;
+  if (state !== 'running' && (finishedAt === null || !isRecent(finishedAt))) return null;
   const { rows } = await pool().query<{ host: string; endedAt: number | null }>(
     `SELECT split_part(step_id, '/', 2) AS host, (extract(epoch FROM attempt.finished_at) * 1000)::float8 AS "endedAt"
      FROM attempt JOIN run ON run.id = run_id
@@ -54,6 +56,6 @@ export async function workOf({ id, operation }: PlanActivity, now: number): Prom
      ORDER BY 2 DESC NULLS FIRST`,
     [id, number, interrupting],
   );
-  const hosts = rows.filter(({ endedAt }) => endedAt === null || now - endedAt < settleMs).map(({ host }) => host);
+  const hosts = rows.filter(({ endedAt }) => endedAt === null || isRecent(endedAt)).map(({ host }) => host);
   return { kind, hosts: [...new Set(hosts)], recovering: rows.slice(0, 1).map(({ host }) => host) };
 }

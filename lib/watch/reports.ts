@@ -34,7 +34,7 @@ export async function readReports(planId?: string, now = Date.now()): Promise<St
     const report = row.report as HealthReport;
     const checkedAt = row.checkedAt.getTime();
     const head = { planId: row.planId, name: row.plan.name, checkedAt };
-    if (now - checkedAt < staleMs) return { ...report, ...head };
+    if (Math.abs(now - checkedAt) < staleMs) return { ...report, ...head };
     const nothing = { problems: [], working: [], hostsDown: [], hosts: [], capabilities: [], disks: [], next: null };
     return { ...report, ...head, ...nothing, state: 'unknown', whole: false, applications: null, operation: null };
   });

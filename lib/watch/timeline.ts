@@ -28,6 +28,6 @@ const dayMs = 86_400_000;
 export async function pruneHistory(now: number): Promise<void> {
   const before = (days: number) => ({ lt: new Date(now - days * dayMs) });
   await db().healthEvent.deleteMany({ where: { at: before(366) } });
-  await db().alertDelivery.deleteMany({ where: { createdAt: before(30) } });
+  await db().alertDelivery.deleteMany({ where: { createdAt: before(30), state: { not: 'pending' } } });
   await db().alertMute.deleteMany({ where: { until: before(0) } });
 }

@@ -18,6 +18,8 @@ type Flags = {
   stopped?: Record<string, string>;
   /** Whether the phase starts with state stored in an earlier release's format. */
   upgraded?: true;
+  /** Hours by which the clock is set as the phase starts. Only a step forward is announced to `track`. */
+  clockStep?: number;
 };
 type Phase = [seconds: number, situation?: Situation, flags?: Flags];
 
@@ -39,27 +41,43 @@ function checkOf(situation?: Situation, { work, maintenance, stopped = {} }: Fla
 }
 
 /**
- * Simulates a health check every five seconds, and less often late in a long phase. The state passes through JSON each
- * time, as in a restart. Returns each alert as `second event first-problem`.
+ * Simulates a health check every five seconds, and less often late in a long phase. The state passes through JSON in
+ * each phase, as in a restart. Returns each alert as `second event first-problem`.
  */
 function play(...phases: Phase[]) {
-  let [tracking, now] = [emptyTracking, 0];
+  let [tracking, now, offset] = [emptyTracking, 0, 0];
+  const checks = new Map<Phase, ReturnType<typeof checkOf>>();
   const [alerts, timeline, sent]: [string[], string[], IncidentAlert[]] = [[], [], []];
-  for (const [seconds, situation, flags] of phases) {
-    const { health, planned } = checkOf(situation, flags);
-    const newer = ['last', 'suppressed', 'explainedAt', 'explainedBy'];
+  for (const phase of phases) {
+    const [seconds, situation, flags] = phase;
+    const { health, planned } = checks.get(phase) ?? checkOf(situation, flags);
+    checks.set(phase, { health, planned });
+    const stepMs = (flags?.clockStep ?? 0) * 3_600_000;
+    offset += stepMs;
+    const newer = [
+      'last',
+      'suppressed',
+      'explainedAt',
+      'explainedBy',
+      'history',
+      'checkedAt',
+      'flapping',
+      'returns',
+      'returnedAt',
+    ];
     if (flags?.upgraded)
       tracking = JSON.parse(JSON.stringify(tracking, (key, value) => (newer.includes(key) ? undefined : value)));
     const [start, end] = [now, now + seconds * 1000];
     for (; now < end; now = Math.min(end, now + (now - start < 600_000 ? 5_000 : 150_000))) {
       const step = track(tracking, health, {
-        now,
+        now: now + offset,
+        clockStepMs: now === start ? Math.max(0, stepMs) : 0,
         planned,
         cluster: { id: 'p', name: 'prod' },
         muted: flags?.muted ?? false,
       });
       sent.push(...step.alerts);
-      tracking = JSON.parse(JSON.stringify(step.tracking));
+      tracking = now === start || step.alerts.length > 0 ? JSON.parse(JSON.stringify(step.tracking)) : step.tracking;
       alerts.push(...step.alerts.map(({ event, problems }) => `${now / 1000} ${event} ${problems[0]?.id}`));
       timeline.push(
         ...step.changes.map(
@@ -82,7 +100,7 @@ const full = (percent: number, host = 'node-1'): Situation => ({
 });
 
 it('a one-hour host outage sends one alert and one recovery', () => {
-  const { alerts, tracking } = play([50, { ...off, noticed: false }], [3600, off], [60, { mysql: 2 }], [600]);
+  const { alerts, tracking } = play([50, { ...off, noticed: false }], [3600, off], [60, { mysql: 2 }], [6 * 3600]);
   expect(alerts).toEqual(['50 opened host/node-2', '3740 resolved host/node-2']);
   expect(tracking).toEqual(emptyTracking);
 });
@@ -96,7 +114,7 @@ it('each new outage during an open incident raises an alert', () => {
   expect(play([60, off], [300, outage], [300, off], [100, outage]).alerts).toEqual([
     '15 opened host/node-2',
     '115 worsened down/database',
-    '510 improved host/node-2',
+    '435 improved host/node-2',
     '715 worsened down/database',
   ]);
 });
@@ -213,7 +231,7 @@ it.each<[string, Phase[], string[]]>([
       [600, off],
       [600, { mysql: 2 }],
     ],
-    ['opened host/node-2', 'improved degraded/database'],
+    ['opened host/node-2', 'improved degraded/database', 'worsened degraded/database'],
   ],
   [
     'an open incident once a day',
@@ -283,12 +301,84 @@ it('alerts list only the failed host’s applications by name, until they recove
   ]);
 });
 
-it('throttles notifications for an outage that recurs every ten minutes for five hours', () => {
-  const cycle: Phase[] = [
-    [300, { ...off, mysql: 0 }],
-    [300, off],
-  ];
-  expect(eventsOf(...Array.from({ length: 30 }, () => cycle).flat()).length).toBeLessThan(15);
+const repeated = (times: number, ...cycle: Phase[]) => Array.from({ length: times }, () => cycle).flat();
+const ports = [80, 443, 6060, 7070, 8443].map((port) => ({ port, open: false, ms: null, found: '' }));
+const entryDown = { readings: { entry: successfulReading({ address: '10.0.0.101', from: '', ports }, 0) } };
+const shopStopped = { stopped: { shop: 'node-2' } };
+
+it.each<[string, Phase, Phase]>([
+  ['a host is down 1 minute in 4', [60, off], [180]],
+  ['a MySQL member is missing 2 minutes in 6', [120, { mysql: 2 }], [240]],
+  ['Slipway’s link drops 1 minute in 10', [60, { blind: true }], [540]],
+  ['the entry is down 35 s in 75', [35, entryDown], [40]],
+  ['the entry is down 10 s in 30', [10, entryDown], [20]],
+  ['the entry is down 10 s in 15 minutes', [10, entryDown], [890]],
+  ['a host and its application are down 10 minutes in 45', [600, off, shopStopped], [2100]],
+  ['a host and the database are down 3 minutes in 120', [180, { ...off, mysql: 0 }], [7020]],
+  ['the database is down 5 minutes in 10 while a host is off', [300, { ...off, mysql: 0 }], [300, off]],
+  ['a disk fills up every hour', [600, full(90)], [3000]],
+])(
+  'a day on which %s sends at most ten messages, with the frequency',
+  (_title, bad, good) => {
+    const times = day / (bad[0] + good[0]);
+    const { sent, tracking } = play(...repeated(times, bad, good), [4 * 3600]);
+    expect(sent.length).toBeLessThanOrEqual(10);
+    expect(sent.slice(0, -1).some(({ problems }) => problems.some(({ flapping }) => flapping))).toBe(true);
+    expect(sent.at(-1)?.problems.map(({ flapping }) => flapping?.count)).toContain(times);
+    expect(tracking.incidents).toEqual([]);
+  },
+  120_000,
+);
+
+const flappingHost = repeated(5, [60, off], [180]);
+
+it.each<[string, Phase[], string[]]>([
+  ['a lasting outage and its end', [[900, off], [60]], ['1505 worsened host/node-2', '2130 resolved host/node-2']],
+  [
+    'another outage and its end',
+    [[60, { mysql: 0 }], [300]],
+    ['1240 worsened down/database', '1335 improved host/node-2'],
+  ],
+  [
+    'a later single outage',
+    [[3000], [60, off], [60]],
+    ['2850 resolved host/node-2', '4215 opened host/node-2', '4290 resolved host/node-2'],
+  ],
+])('a flapping host doesn’t hide %s', (_title, phases, expected) => {
+  expect(play(...flappingHost, ...phases).alerts.slice(4)).toEqual(['480 opened host/node-2', ...expected]);
+});
+
+it('planned restarts don’t count as flapping', () => {
+  const restarts = repeated(4, [60, off, during('restart-hosts', 'node-2')], [60]);
+  expect(play(...restarts, [60, off], [60]).alerts).toEqual(['495 opened host/node-2', '570 resolved host/node-2']);
+});
+
+it('the end of each outage is sent promptly, also at the third host failure of an incident', () => {
+  const failures = ['node-1', 'node-2', 'node-3'].flatMap((host): Phase[] => [
+    [40, { ...behind, off: [host], mysql: 0 }],
+    [160, { ...behind, off: [host] }],
+    [200, behind],
+  ]);
+  const { sent } = play(...failures);
+  const endsOf = (prefix: string) =>
+    sent.filter(({ ended }) => ended?.some(({ id }) => id.startsWith(prefix))).map(({ at }) => (at / 1000) % 400);
+  expect(endsOf('down/database').map((second) => second <= 40 + 90)).toEqual([true, true, true]);
+  expect(endsOf('host/').map((second) => second <= 200 + 90)).toEqual([true, true, true]);
+});
+
+it('a host’s return is sent while its application is still starting', () => {
+  expect(play([60, off, shopStopped], [150, {}, shopStopped], [60]).sent).toMatchObject([
+    { event: 'opened' },
+    { event: 'improved', at: 150_000, ended: [{ id: 'host/node-2' }] },
+    { event: 'resolved', applications: { affected: [] } },
+  ]);
+});
+
+it.each([-8, 30])('setting the clock by %i hours at any moment changes no message', (clockStep) => {
+  const phases: Phase[] = [[10, off], [50, off], [10], [100], ...flappingHost, [2400]];
+  const expected = eventsOf(...phases);
+  for (const [index, [seconds, situation]] of phases.entries())
+    expect(eventsOf(...phases.with(index, [seconds, situation, { clockStep }]))).toEqual(expected);
 });
 
 it('resumes an incident stored by an earlier release', () => {
@@ -322,7 +412,7 @@ it('after any sequence of failures, mutes and operations, the last message descr
     .map(([stopped, rest]): Flags => ({ stopped, ...rest }));
   const phases = fc.array(fc.tuple(fc.constantFrom(10, 45, 120, 400), situations, flags), { maxLength: 8 });
   const property = fc.property(phases, situations, stopped, (history, situation, stopped) => {
-    const { sent } = play(...history, [3600, situation, { stopped }]);
+    const { sent } = play(...history, [2 * 3600, situation, { stopped }]);
     const { health } = checkOf(situation, { stopped });
     for (const topic of ['availability', 'disks']) {
       const messages = sent.filter((alert) => alert.topic === topic);

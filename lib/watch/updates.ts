@@ -7,6 +7,8 @@ export type Levels = Record<string, number>;
  */
 export const level = { consequence: 0, warning: 1, critical: 10_000 };
 
+export const componentPrefix = 'component:';
+
 export function levelOf({ severity, capability }: Problem): number {
   if (severity === 'critical') return level.critical;
   const { votes, ready = votes, of } = capability?.detail.values ?? {};
@@ -21,15 +23,23 @@ export type LastMessage = {
   updates: number;
   worseSince?: number;
   betterSince?: number;
+  /** The IDs that were reported as flapping. */
+  flapping?: string[];
+  /** How often the recovery of each application component was reported. */
+  recoveries?: Record<string, number>;
 };
 
 const minuteMs = 60_000;
 const quietMs = 120 * minuteMs;
 const reminderMs = 24 * 60 * minuteMs;
-/** After this many updates, a recurring outage is throttled in the same way as a warning. */
-const flappingUpdates = 6;
+/** After this many updates, a limit that becomes critical again is throttled in the same way as a warning. */
+const hoveringUpdates = 6;
+/** Collects simultaneous recoveries. With polling and `clearMs`, the end of an outage is sent within two minutes. */
+const endMinutes = 0.75;
+/** Further recoveries of a component are throttled, because it is probably in a crash loop. */
+const promptRecoveries = 2;
 
-export const recentUpdates = ({ at, updates }: LastMessage, now: number): number => (now - at < quietMs ? updates : 0);
+const recentUpdates = ({ at, updates }: LastMessage, now: number): number => (now - at < quietMs ? updates : 0);
 
 type Present = {
   levels: Levels;
@@ -37,12 +47,13 @@ type Present = {
   due: string[];
   /** The IDs that any message of the incident has listed. */
   known: string[];
-  /** How long the first improvement must last before it is reported. */
-  settleMinutes: number;
+  flapping: string[];
+  /** Whether the topic is about disks or other limits, which often hover around a threshold. */
+  hovers: boolean;
 };
 
 /** Compares the current state with the last notification to determine whether an update is due. */
-export function nextUpdate(before: LastMessage, { levels, due, known, settleMinutes }: Present, now: number) {
+export function nextUpdate(before: LastMessage, { levels, due, known, flapping, hovers }: Present, now: number) {
   const told = before.levels;
   const worse = due.filter((id) => (levels[id] ?? 0) > (told[id] ?? 0));
   const better = Object.entries(told).filter(
@@ -57,11 +68,33 @@ export function nextUpdate(before: LastMessage, { levels, due, known, settleMinu
   const lasted = (since: number | undefined, minutes: number) =>
     since !== undefined && now - since >= minutes * minuteMs;
   const outages = worse.filter((id) => levels[id] === level.critical);
+  const recovered = better.some(([id, was]) =>
+    id.startsWith(componentPrefix)
+      ? (last.recoveries?.[id] ?? 0) < promptRecoveries
+      : !(id in levels) && was >= (hovers ? level.critical : level.warning),
+  );
+  const changedPattern = due.some((id) => id in told && flapping.includes(id) !== (last.flapping ?? []).includes(id));
   const changed =
-    outages.some((id) => updates < flappingUpdates || !known.includes(id)) ||
+    changedPattern ||
+    outages.some((id) => !hovers || updates < hoveringUpdates || !known.includes(id)) ||
+    worse.some((id) => flapping.includes(id) && !told[id]) ||
     (lasted(last.worseSince, 0.5) && lasted(last.at, Math.min(2 ** updates, 15))) ||
-    lasted(last.betterSince, Math.min(settleMinutes * 2 ** updates, 30));
-  if (!changed) return { last, event: now - last.at >= reminderMs ? ('reminder' as const) : null };
+    lasted(last.betterSince, recovered ? endMinutes : Math.min((hovers ? 10 : 1) * 2 ** updates, 30));
+  if (!changed) return { last, recovered: false, event: now - last.at >= reminderMs ? ('reminder' as const) : null };
   const improved = worse.length === 0 || (outages.length === 0 && better.some(([, was]) => was === level.critical));
-  return { last, event: improved ? ('improved' as const) : ('worsened' as const) };
+  return { last, recovered, event: improved && !changedPattern ? ('improved' as const) : ('worsened' as const) };
+}
+
+/** Records a notification that is being sent. */
+export function afterMessage(
+  before: LastMessage | undefined,
+  levels: Levels,
+  flapping: string[],
+  now: number,
+): LastMessage {
+  const updates = before ? recentUpdates(before, now) + 1 : 0;
+  const recoveries = updates > 1 ? { ...before?.recoveries } : {};
+  for (const [id, was] of Object.entries(before?.levels ?? {}))
+    if (id.startsWith(componentPrefix) && (levels[id] ?? 0) < was) recoveries[id] = (recoveries[id] ?? 0) + 1;
+  return { at: now, levels, updates, flapping, recoveries };
 }

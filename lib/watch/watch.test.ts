@@ -155,6 +155,46 @@ it('redelivers messages rejected in an HTTP 200 response in order after a restar
   expect(await listChannels()).toMatchObject([{ pending: 0, failure: null }]);
 });
 
+it.each([false, true])(
+  'after the clock is set back, no retry, mute or finished run holds an alert (restart: %s)',
+  async (restarts) => {
+    receiver.answer = { status: 503 };
+    await pass(30, { off: ['node-3'] });
+    await run(2, 'restore-etcd', 'succeeded');
+    await setMute(planId, new Date(now + 10_000));
+    now -= 8 * 3_600_000;
+    if (restarts) restart();
+    [receiver.answer, receiver.received.length] = [{}, 0];
+    await pass(50, off);
+    expect(receiver.alerts().map(({ problems }) => problems[0]?.id)).toEqual(['host/node-3', 'host/node-2']);
+    expect(await readReports(planId, now)).toMatchObject([{ hostsDown: ['node-2'] }]);
+  },
+);
+
+it('setting the clock forward doesn’t expire a waiting message', async () => {
+  receiver.answer = { status: 503 };
+  await pass(30, off);
+  const stepMs = 40 * 86_400_000;
+  await watch.round(now + stepMs, stepMs);
+  await outbox.round(now + stepMs, stepMs);
+  await outbox.settled();
+  expect(await database.db.alertDelivery.findFirst({ orderBy: { id: 'asc' } })).toMatchObject({
+    state: 'pending',
+    alert: { event: 'opened', topic: 'availability' },
+  });
+});
+
+it('short outages add up across restarts, and the message gives their frequency', async () => {
+  for (let count = 0; count < 4; count++) {
+    await pass(20, { mysql: 0 }, 20);
+    await pass(100, {}, 50);
+    restart();
+  }
+  expect(receiver.alerts()).toMatchObject([
+    { text: expect.stringContaining('Database is down (intermittent: 3 times in 4 min)') },
+  ]);
+});
+
 it('stops retrying a message after a day', async () => {
   receiver.answer = { status: 503 };
   await pass(40, off);

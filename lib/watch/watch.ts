@@ -1,5 +1,6 @@
 import { sendHeartbeat } from '@/lib/alerts/heartbeat';
-import { allClusters, mutedUntil, readMutes } from '@/lib/alerts/mutes';
+import { allClusters, mutedUntil, readMutes, shortenMutes } from '@/lib/alerts/mutes';
+import { clockStepDetector } from '@/lib/clock-steps';
 import { startPeriodicTask } from '@/lib/cluster/repeat';
 import { log } from '@/lib/log/log';
 import { db } from '@/lib/store/db';
@@ -28,13 +29,18 @@ export class Watch {
   #prunedAt = 0;
   readonly #readOwn: typeof readSlipwayHealth;
   #ownAt = 0;
+  #roundAt: number | undefined;
 
   constructor(open = openInBackground, readOwn = readSlipwayHealth) {
     this.#readOwn = readOwn;
     this.#open = open;
   }
 
-  async round(now = Date.now()): Promise<void> {
+  async round(now = Date.now(), clockStepMs = 0): Promise<void> {
+    this.#roundAt ??=
+      (await db().clusterHealth.aggregate({ _max: { checkedAt: true } }))._max.checkedAt?.getTime() ?? now;
+    if (now < this.#roundAt) await shortenMutes(this.#roundAt - now);
+    this.#roundAt = now;
     const [plans, mutes, channels] = await Promise.all([activityOf(), readMutes(now), db().alertChannel.count()]);
     // Mute while nothing can be sent, so that problems alert later if they still exist.
     const silent = channels === 0 || (await isPassive());
@@ -48,7 +54,7 @@ export class Watch {
       const cluster = this.#clusters.get(plan.id) ?? new ClusterWatch(this.#open);
       this.#clusters.set(plan.id, cluster);
       try {
-        await cluster.look(plan, silent || mutedUntil(mutes, plan.id) !== null, now);
+        await cluster.look(plan, { muted: silent || mutedUntil(mutes, plan.id) !== null, now, clockStepMs });
         this.#errors.delete(plan.id);
       } catch (error) {
         const { message } = error as Error;
@@ -57,16 +63,16 @@ export class Watch {
         this.#errors.set(plan.id, message);
       }
     }
-    if (Math.abs(now - this.#ownAt) >= ownMs) {
+    if (clockStepMs !== 0 || Math.abs(now - this.#ownAt) >= ownMs) {
       this.#ownAt = now;
-      await watchSlipway(await this.#readOwn(), silent || allClusters in mutes, now);
+      await watchSlipway(await this.#readOwn(), { muted: silent || allClusters in mutes, now, clockStepMs });
       // The heartbeat means that every cluster is being watched. A slow receiver must not delay the next round.
       if (this.#errors.size === 0)
         void sendHeartbeat(now).catch(({ message: error }: Error) =>
           log('warn', 'alerts', 'heartbeat interrupted', { error }),
         );
     }
-    if (now - this.#prunedAt < pruneMs) return;
+    if (Math.abs(now - this.#prunedAt) < pruneMs) return;
     await pruneHistory(now);
     this.#prunedAt = now;
   }
@@ -78,7 +84,8 @@ export class Watch {
 
 export function startWatch(): { stop: () => Promise<void> } {
   const watch = new Watch();
-  const stopRounds = startPeriodicTask(roundMs, () => watch.round());
+  const clockStep = clockStepDetector();
+  const stopRounds = startPeriodicTask(roundMs, () => watch.round(Date.now(), clockStep()));
   return {
     stop: async () => {
       await stopRounds();

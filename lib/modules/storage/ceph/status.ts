@@ -23,12 +23,24 @@ const staleMs = 3 * 60_000;
 /** The usage ratio at which Ceph warns and CephFS switches to synchronous writes. */
 const nearFullRatio = 0.85;
 
+const lastUpdates = new WeakMap<object, { lastChecked: string; at: number }>();
+
+/** Only a client's first reading is compared with Slipway's clock, which may differ from the cluster's. */
+function isFresh(api: object, lastChecked: string): boolean {
+  let update = lastUpdates.get(api);
+  if (update?.lastChecked !== lastChecked) {
+    const ageMs = update ? 0 : Math.max(0, Date.now() - Date.parse(lastChecked));
+    update = { lastChecked, at: performance.now() - ageMs };
+    lastUpdates.set(api, update);
+  }
+  return performance.now() - update.at < staleMs;
+}
+
 /** Ceph health as recorded by Rook. @throws if the status is stale */
 export const readCephHealth: NonNullable<StatusEvaluator['ask']> = async (api, signal) => {
   const path = `/apis/ceph.rook.io/v1/namespaces/${cephNamespace}/cephclusters/${cephNamespace}`;
   const ceph = clusterSchema.safeParse(await api.get(path, { signal })).data?.status.ceph;
-  if (!ceph || !(Date.now() - Date.parse(ceph.lastChecked) < staleMs))
-    throw new Error(internalCheckError('rook-silent'));
+  if (!ceph || !isFresh(api, ceph.lastChecked)) throw new Error(internalCheckError('rook-silent'));
   const { bytesTotal = 0, bytesUsed = 0 } = ceph.capacity ?? {};
   const of = bytesTotal * nearFullRatio;
   const room = of > 0 && { pool: { left: Math.max(0, of - bytesUsed), of } };
