@@ -23,11 +23,11 @@ function entrySeconds(view: ClusterView, work: PlannedWork | null) {
 }
 
 it.each([
-  ['migrate-console', [7070], Number.POSITIVE_INFINITY],
+  ['migrate-console', [6060, 7070], Number.POSITIVE_INFINITY],
   ['restore-mysql', [6060, 7070, 8443], Number.POSITIVE_INFINITY],
   ['upgrade-rainbond', [8443], Number.POSITIVE_INFINITY],
   ['restore-mysql', [443, 7070], 0],
-  ['restore-volume', [7070], 0],
+  ['restore-volume', [6060, 7070], 0],
 ])('%s suppresses alerts about the closed ports %j for %d seconds', (kind, closed, seconds) => {
   const ports = [80, 443, 6060, 7070, 8443].map((port) => ({ port, open: !closed.includes(port), ms: 1, found: '' }));
   const view = sampleClusterView({

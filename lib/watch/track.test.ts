@@ -7,6 +7,7 @@ import { isUndecided, type Problem } from '@/lib/cluster/health/problem';
 import { disk, mysqlGroupSamplePlan, type Situation, sampleClusterView } from '@/lib/cluster/health/testing';
 import { emptyReading, successfulReading } from '@/lib/cluster/reading';
 import { operationLink } from '@/lib/operations/link';
+import { planSchema } from '@/lib/plan/schema';
 import { type PlannedWork, plannedProblems } from './planned';
 import { emptyTracking, track } from './track';
 
@@ -33,6 +34,7 @@ function checkOf(situation?: Situation, { work, maintenance, stopped = {} }: Fla
     component: id,
     state: 'down',
     hosts: [host],
+    claims: [`sales/${id}`],
   }));
   const view = { ...sampleClusterView(situation), maintenance };
   if (view.api.state === 'answering') view.applications = { affected, total: affected.length } as ApplicationSummary;
@@ -299,6 +301,13 @@ it('alerts list only the failed host’s applications by name, until they recove
     ['improved', ['orders'], 1],
     ['resolved', [], 1],
   ]);
+});
+
+it('the alert for a faulted volume names only the applications that use it', () => {
+  const plan = planSchema.parse({ ...mysqlGroupSamplePlan, storage: { kind: 'longhorn' } });
+  const storage = successfulReading({ state: 'down' as const, found: 'sales/db', faulted: ['sales/db'] }, 0);
+  const { sent } = play([60, { plan, readings: { storage } }, { stopped: { db: 'node-1', broken: 'node-1' } }]);
+  expect(sent).toMatchObject([{ applications: { affected: [{ id: 'db' }], others: 1 } }]);
 });
 
 const repeated = (times: number, ...cycle: Phase[]) => Array.from({ length: times }, () => cycle).flat();

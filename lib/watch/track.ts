@@ -201,9 +201,16 @@ function applicationsOf(
   const lost = listed.flatMap(({ problem, suppressed, absentSince }) =>
     problem.kind === 'host-down' && !suppressed && absentSince === null ? [problem.values.host] : [],
   );
-  const storageDown = listed.some(({ problem }) => problem.id === 'down/storage-io');
+  const storage = listed.find(({ problem }) => problem.id === 'down/storage-io')?.problem.capability?.detail.values;
+  const faulted = storage?.claims ? new Set(String(storage.claims).split(' ')) : null;
+  const withoutVolume = applications.affected
+    .filter(({ claims = [] }) => storage && (!faulted || claims.some((claim) => faulted.has(claim))))
+    .map(({ id }) => id);
   const affected = applications.affected.filter(
-    ({ id, hosts }) => storageDown || componentPrefix + id in told || hosts.some((host) => lost.includes(host)),
+    ({ id, hosts, blockedBy }) =>
+      withoutVolume.some((each) => each === id || each === blockedBy?.id) ||
+      componentPrefix + id in told ||
+      hosts.some((host) => lost.includes(host)),
   );
   const levels = affected.map(({ id, state }) => [componentPrefix + id, level.warning + Number(state === 'down')]);
   return {

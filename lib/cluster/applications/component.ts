@@ -101,7 +101,11 @@ export type Component = ComponentName & {
 };
 
 /** `state` is the `serviceState`. `hosts` includes the failed hosts at which the outage began. */
-export type AffectedComponent = Pick<Component, keyof ComponentName | 'id' | 'state' | 'hosts'> & { blockedBy?: Cause };
+export type AffectedComponent = Pick<Component, keyof ComponentName | 'id' | 'state' | 'hosts'> & {
+  blockedBy?: Cause;
+  /** As `namespace/name`. Absent in stored alerts of earlier releases. */
+  claims?: string[];
+};
 
 /** A summary of bounded size, for health, alerts and live updates. */
 export type ApplicationSummary = {

@@ -27,7 +27,9 @@ function affectedNow(components: Component[], lostHosts: string[], earlier: Affe
     .map((each): AffectedComponent => {
       const { id, team, application, component, blockedBy } = each;
       const hosts = [...new Set([...each.hosts, ...lostFor(id), ...lostFor(blockedBy?.id)])];
-      return { id, team, application, component, state: serviceState(each), hosts, ...(blockedBy && { blockedBy }) };
+      const claims = each.claims.map((name) => `${each.namespace}/${name}`);
+      const state = serviceState(each);
+      return { id, team, application, component, state, hosts, claims, ...(blockedBy && { blockedBy }) };
     })
     .sort((a, b) => onLostHost(b) - onLostHost(a));
 }

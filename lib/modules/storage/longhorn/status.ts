@@ -71,7 +71,7 @@ const status: StatusEvaluator = ({ readings: { objects, storage } }) => {
   const space = volumes?.fullHosts && { hosts: volumes.fullHosts.join(', '), limit };
   if (volumes?.state === 'down') {
     const platformClaims = (volumes.faulted ?? []).filter((claim) => claim.startsWith('rbd-system/')).join(' ');
-    const values = { found: volumes.found, platformClaims, ...space };
+    const values = { found: volumes.found, platformClaims, claims: volumes.faulted?.join(' ') ?? '', ...space };
     return capabilityStatus(id, [storage], 'down', space ? 'volumesNeedSpace' : 'volumesFaulted', values);
   }
   if (ready < of)
