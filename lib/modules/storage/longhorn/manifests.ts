@@ -57,6 +57,9 @@ spec:
  */
 export const managerCpu = 100;
 
+/** The CPU request of the other pods in a failover, in millicores. With cgroup v2, 25 would weigh the same as none. */
+export const failoverPodCpu = 50;
+
 /**
  * How long Longhorn keeps a failed replica for reuse. If its host is still off then, the files stay there as an orphan.
  * A StorageClass can't turn this off: 0 means 48 hours.

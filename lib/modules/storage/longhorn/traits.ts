@@ -1,13 +1,14 @@
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 import type { Traits } from '../../module';
-import { managerCpu } from './manifests';
+import { failoverPodCpu, managerCpu } from './manifests';
 import { longhornRelease, longhornReleases, releaseOf } from './release';
 import { dataFolder, neededGib, nodeMemoryMib, usableGib } from './room';
 
 function requestsOn({ storage }: Plan, hosts: PlanHost[]) {
   const reserves = storage.kind === 'longhorn' && storage.productionSettings;
   const managers = reserves ? hosts.filter(({ roles }) => roles.includes('worker')).length : 0;
-  return { cpu: managers * managerCpu, memory: managers * nodeMemoryMib };
+  // Each also runs the CSI plugin, the engine image, kube-proxy and usually an attacher.
+  return { cpu: managers * (managerCpu + 4 * failoverPodCpu), memory: managers * nodeMemoryMib };
 }
 
 const traits: Traits<'storage', 'longhorn'> = {
