@@ -50,8 +50,18 @@ async function stopAndDetach(rainbond: RainbondConsole, { alias, pods }: FileApp
   await expect.poll(() => ofVolume(volume, '.status.state'), slowPollOptions).toBe('detached');
 }
 
+/** The lab's processors are always busy, so an application without a request would stall without any failure. */
+const requestCpuByDefault = () =>
+  kubectl(`apply -f - <<'YAML'
+apiVersion: v1
+kind: LimitRange
+metadata: {name: cpu}
+spec: {limits: [{type: Container, defaultRequest: {cpu: 100m}}]}
+YAML`);
+
 export async function deployWorkloads({ entry, login }: Omit<Cluster, 'apps'>): Promise<Workloads> {
   const rainbond = await signIn(entry, login);
+  await requestCpuByDefault();
   const imageOf = await pushImages(entry, 'node1', ['web']);
 
   async function deployFileApp(name: string, replicas: number): Promise<FileApp> {
