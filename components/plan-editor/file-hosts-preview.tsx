@@ -35,7 +35,7 @@ export function FileHostsPreview({ file, onDone }: { file: FileHosts; onDone: ()
   const plan = usePlan();
   const { edit } = useEditor();
   const fit = useFitToHosts();
-  const [left, setLeft] = useState<ReadonlySet<number>>(file.jumpHosts);
+  const [left, setLeft] = useState<ReadonlySet<number>>(file.nonMembers);
   const [present, setPresent] = useState<string[]>([]);
   const chosen = file.hosts.filter((_host, index) => !left.has(index));
   const result = addFileHosts(plan, chosen, inheritedSshSettings(plan.hosts).credential);
@@ -50,7 +50,7 @@ export function FileHostsPreview({ file, onDone }: { file: FileHosts; onDone: ()
       <strong style={{ fontSize: 13 }}>
         {t('fileHosts', {
           format: file.format ? formats(file.format) : '',
-          count: file.hosts.length - file.jumpHosts.size,
+          count: file.hosts.length - file.nonMembers.size,
         })}
       </strong>
       <List aria-label={t('preview')}>

@@ -1,11 +1,12 @@
 import { stringify } from 'yaml';
 import type { DocumentError } from '../document/document-error';
 import { type Path, readYaml, splitDocuments } from '../document/read-yaml';
-import { type PlanHop, type PlanHost, planSchema, planSchemaVersion } from '../schema';
+import type { PlanHop, PlanHost } from '../schema';
 import { ForeignDocument, type SkipReasonsByPath } from './foreign-document';
 import type { ImportResult } from './imported';
-import { excludeJumpHosts } from './jump-hosts';
 import { nodeNames } from './node-names';
+import { excludeNonMembers } from './non-members';
+import { importedPlan } from './plan-of-hosts';
 import type { SecretList } from './secret-list';
 
 /** The fields that an importer reads, for docs/reference/formats.md. `*` matches any one key. */
@@ -56,10 +57,14 @@ export function planOfCluster(
   if (file && hosts.length === 0 && documents.every(({ errors }) => errors.length === 0)) file.say('noHosts', [], '');
   const errors = documents.flatMap((document) => document.errors);
   if (errors.length > 0) return { imported: null, errors };
-  const named = hosts.map(({ given, path }) => ({ given, path: given, line: file?.lineOf(path) ?? 1 }));
+  const named = hosts.map(({ given, path }) => ({
+    given,
+    path: given,
+    line: file?.lineOf(path) ?? 1,
+    hasPurpose: true,
+  }));
   const { names, guesses } = nodeNames(named);
-  const whole = planSchema.parse({
-    schemaVersion: planSchemaVersion,
+  const whole = importedPlan({
     name,
     hosts: hosts.map(({ address, internalAddress, user, port, via, roles }, index) => ({
       name: names[index],
@@ -71,11 +76,11 @@ export function planOfCluster(
     entry: { api: { kind: 'host' }, application: { kind: 'none' } },
     ...rest,
   });
-  const { plan, jumpHosts, notes } = excludeJumpHosts(whole, named, secrets);
+  const { plan, nonMembers, notes } = excludeNonMembers(whole, named, secrets);
   guesses.push(...documents.flatMap((document) => document.guesses));
   const listed = documents.flatMap((document) => document.notCarriedOver());
   const notCarriedOver = [...listed, ...notes].sort((a, b) => a.line - b.line);
-  return { imported: { plan, jumpHosts, notCarriedOver, guesses, secrets: secrets.of(name) }, errors: [] };
+  return { imported: { plan, nonMembers, notCarriedOver, guesses, secrets: secrets.of(name) }, errors: [] };
 }
 
 /** Extracts the Kubernetes version from `1.30.2+k0s.0` or `v1.28.7-rancher1-1`. Reports an unparsable value. */

@@ -76,6 +76,7 @@ export function guessColumns(
   );
   columns.findAddresses();
   columns.followTitles();
+  columns.findRoles();
   columns.findByContent();
   if (!titles) columns.findByPosition();
   return columns.list.map(({ title, kind = 'ignore', guessed = false }) => ({ title, kind, guessed }));
@@ -149,20 +150,31 @@ class Columns {
     this.byTitle('password', ['password', 'login'], (column) => filled(column) && !/root/i.test(column.title));
     this.byTitle('password', ['password', 'login']);
     for (const kind of ['sudoPassword', 'keyPath', 'jump'] as const) this.byTitle(kind, [kind]);
+  }
+
+  findRoles(): void {
+    const [best] = [undefined, 'machine', 'label', 'remark']
+      .flatMap((hint) => this.list.filter((column) => !column.kind && column.hint === hint))
+      // Treat values like `master1` as host names, unless the table already has a name column.
+      .filter((column) => describesRoles(column) && (this.of('name') || !resemblesNames(column)))
+      .sort((a, b) => Number(resemblesNames(a)) - Number(resemblesNames(b)) || roleScore(b) - roleScore(a));
+    // Installation guides often put host names under "Role", and each host's programs beside them.
+    this.byContent(
+      'name',
+      (column) =>
+        column.identifies &&
+        all(column, (value) => isHostName(value) && !looksLikePassword(value)) &&
+        (column.values.some(isRoleAmong(column))
+          ? best !== undefined && hasControlPlane(best) && resemblesNames(column)
+          : best !== undefined || resemblesNames(column)),
+      ['roles'],
+    );
     this.byTitle('roles', ['roles', 'group'], (column) => column.values.some(isRoleAmong(column)));
+    this.byContent('roles', (column) => column === best, [best?.hint]);
+    this.byTitle('roles', ['roles']);
   }
 
   findByContent(): void {
-    const named = this.of('name') !== undefined;
-    // Treat values like `master1` as host names, unless the table already has a name column.
-    this.byContent(
-      'roles',
-      (column) =>
-        most(column, isRoleAmong(column)) &&
-        (named || !column.identifies || !most(column, (value) => namesOf(value).length > 0 && /\d$|\./.test(value))),
-      [undefined, 'machine', 'label', 'remark'],
-    );
-    this.byTitle('roles', ['roles']);
     for (const column of this.list) {
       const marks = all(column, (value) => isTicked(value) || isUnticked(value));
       if (marks && rolesOfPhrase(column.title).roles.length > 0) column.kind ??= 'roles';
@@ -270,4 +282,24 @@ function isRoleAmong({ values }: Candidate): (value: string) => boolean {
   const servers = serversAreControlPlanes(values.flatMap(phrasesOf));
   return (value) =>
     !/[!@#$%]/.test(value) && phrasesOf(value).some((phrase) => rolesOfPhrase(phrase, servers).roles.length > 0);
+}
+
+const resemblesNames: Test = (column) =>
+  column.identifies && most(column, (value) => namesOf(value).length > 0 && /\d$|\./.test(value));
+
+const hasControlPlane: Test = ({ values }) =>
+  values.flatMap(phrasesOf).some((phrase) => rolesOfPhrase(phrase).roles.includes('control-plane'));
+
+/** Every node runs the kubelet, so a list of programs identifies workers only if it identifies control planes too. */
+const describesRoles: Test = (column) =>
+  most(column, isRoleAmong(column)) && (hasControlPlane(column) || !most(column, (value) => /kubelet/i.test(value)));
+
+/** Counts the values that name a role, and counts them again if they have no other words or programs. */
+function roleScore(column: Candidate): number {
+  const withRoles = column.values.filter(isRoleAmong(column));
+  const isExact = (phrase: string) => {
+    const { roles, unknown } = rolesOfPhrase(phrase);
+    return roles.length > 0 && unknown === '';
+  };
+  return withRoles.length + withRoles.filter((value) => phrasesOf(value).every(isExact)).length;
 }

@@ -37,7 +37,7 @@ test('rejects a table without addresses and lists its column titles', () => {
 test('offers jump hosts as optional hosts', () => {
   const found = hostsOfText(config);
   expect(found?.hosts.map(({ name }) => name)).toEqual(['w1', 'jump']);
-  expect([...(found?.jumpHosts ?? [])]).toEqual([1]);
+  expect([...(found?.nonMembers ?? [])]).toEqual([1]);
 });
 
 test('names an imported credential after the target plan', () => {

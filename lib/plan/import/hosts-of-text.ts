@@ -13,8 +13,8 @@ export type FileHosts = {
   errors: DocumentError[];
   columns?: ColumnView[];
   hosts: PlanHost[];
-  /** Indices in `hosts` of dedicated jump hosts, which are added only on request. */
-  jumpHosts: ReadonlySet<number>;
+  /** Indices in `hosts` of machines outside the cluster, which are added only on request. */
+  nonMembers: ReadonlySet<number>;
   notCarriedOver: Imported['notCarriedOver'];
   guesses: Imported['guesses'];
   secrets: Imported['secrets'];
@@ -37,15 +37,15 @@ export function hostsOfText(
   if (!imported) {
     // Errors in plain host lines are displayed separately, next to the valid lines.
     if (errors.some(({ code }) => code === 'unknownFormat' || code === 'hostLine')) return null;
-    return { format, errors, columns, hosts: [], jumpHosts: new Set(), notCarriedOver: [], guesses: [], secrets: [] };
+    return { format, errors, columns, hosts: [], nonMembers: new Set(), notCarriedOver: [], guesses: [], secrets: [] };
   }
-  const { plan, jumpHosts = [], notCarriedOver, secrets } = imported;
+  const { plan, nonMembers = [], notCarriedOver, secrets } = imported;
   // The preview of plain lines has no list of skipped addresses.
   const skips = notCarriedOver.some(({ value }) => value !== '');
   if (format === null || (format === 'csv' && !columns && !skips && !hasSshCommands(text))) return null;
   // Adding hosts doesn't change the plan's API endpoint.
   const guesses = imported.guesses.filter(({ reason }) => reason !== 'apiAddress');
-  const hosts = [...plan.hosts, ...jumpHosts];
-  const places = new Set(jumpHosts.map((_, index) => plan.hosts.length + index));
-  return { format, errors: [], columns, hosts, jumpHosts: places, notCarriedOver, guesses, secrets };
+  const hosts = [...plan.hosts, ...nonMembers];
+  const places = new Set(nonMembers.map((_, index) => plan.hosts.length + index));
+  return { format, errors: [], columns, hosts, nonMembers: places, notCarriedOver, guesses, secrets };
 }

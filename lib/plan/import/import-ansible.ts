@@ -1,12 +1,13 @@
 import type { DocumentError } from '../document/document-error';
 import { normalizeSpaces } from '../document/misleading-character';
 import { textLimits } from '../document/read-yaml';
-import { type PlanHop, type PlanHost, planSchema, planSchemaVersion } from '../schema';
+import type { PlanHop, PlanHost } from '../schema';
 import { balancerEntry, virtualEntry } from './entry-of';
 import type { Guess, ImportReason, ImportResult, NotCarriedOver } from './imported';
 import { groupsOf, type Inventory, membersOf, type Variable, variablesOf } from './inventory';
-import { excludeJumpHosts, type HostSourcePosition } from './jump-hosts';
 import { nodeNames } from './node-names';
+import { excludeNonMembers, type HostSourcePosition } from './non-members';
+import { importedPlan } from './plan-of-hosts';
 import { readIniInventory } from './read-ini-inventory';
 import { readYamlInventory } from './read-yaml-inventory';
 import { rolesOfPhrase, serversAreControlPlanes } from './role-words';
@@ -33,8 +34,10 @@ export const meanings = {
   serviceCidr: ['kube_service_addresses', 'SERVICE_CIDR'],
   cni: ['kube_network_plugin', 'CLUSTER_NETWORK'],
   mask: ['kube_network_node_prefix'],
-  clusterDomain: ['dns_domain', 'CLUSTER_DNS_DOMAIN', 'cluster_name'],
+  clusterDomain: ['dns_domain', 'CLUSTER_DNS_DOMAIN'],
   balancer: ['loadbalancer_apiserver'],
+  balancerAddress: ['EX_APISERVER_VIP'],
+  balancerPort: ['EX_APISERVER_PORT'],
   virtualAddress: ['kube_vip_address'],
 } as const;
 type Meaning = keyof typeof meanings;
@@ -49,11 +52,9 @@ const understood = new Map<string, [RegExp, ImportReason]>([
 ]);
 const known: ReadonlySet<string> = new Set(Object.values(meanings).flat());
 
+const nodeGroups = ['k8s_cluster', 'k8s-cluster', 'k3s_cluster', 'rke2_cluster'];
 /** Structural groups, which imply no role. */
-const structure = [
-  ...['all', 'ungrouped', 'k8s_cluster', 'k8s-cluster', 'k3s_cluster', 'rke2_cluster', 'kubernetes', 'k8s', 'cluster'],
-  'bastion',
-];
+const structure = ['all', 'ungrouped', ...nodeGroups, 'kubernetes', 'k8s', 'cluster', 'bastion'];
 
 /** Groups that identify a Kubespray inventory. */
 const kubespray = ['kube_control_plane', 'kube-master'];
@@ -128,18 +129,21 @@ class AnsibleImport {
     this.listTheRest();
     if (this.errors.length > 0) return { imported: null, errors: this.errors };
     const domains = [...new Set(hosts.map(({ failureDomain }) => failureDomain))].filter((domain) => domain !== '');
-    const whole = planSchema.parse({
-      schemaVersion: planSchemaVersion,
+    const whole = importedPlan({
       name: this.name,
       domains: domains.map((domain) => ({ name: domain })),
       hosts,
       entry,
       kubernetes,
     });
-    const { plan, jumpHosts, notes } = excludeJumpHosts(whole, places, this.secrets);
+    const { plan, nonMembers, notes } = excludeNonMembers(
+      whole,
+      places.map((place) => ({ ...place, hasPurpose: this.hasPurpose(place.path) })),
+      this.secrets,
+    );
     const notCarriedOver = [...this.notes, ...notes].sort((a, b) => a.line - b.line);
     return {
-      imported: { plan, jumpHosts, notCarriedOver, guesses: this.guesses, secrets: this.secrets.of(this.name) },
+      imported: { plan, nonMembers, notCarriedOver, guesses: this.guesses, secrets: this.secrets.of(this.name) },
       errors: [],
     };
   }
@@ -175,6 +179,11 @@ class AnsibleImport {
   private rolesOf(host: string): PlanHost['roles'] {
     const groups = groupsOf(this.inventory, host).toSorted((a, b) => a.line - b.line || a.column - b.column);
     return [...new Set(groups.flatMap(({ name }) => this.roles.get(name) ?? []))];
+  }
+
+  private hasPurpose(host: string): boolean {
+    const groups = groupsOf(this.inventory, host).map(({ name }) => name);
+    return groups.some((name) => !structure.includes(name)) && !groups.some((name) => nodeGroups.includes(name));
   }
 
   private placeOf(host: string): HostSourcePosition {
@@ -241,12 +250,13 @@ class AnsibleImport {
     if (sudo && sudoPassword && !keyPath && !password) this.list(sudo, 'becomeAlone');
   }
 
-  /** Cluster variables are read from the first host. */
-  private clusterVariables([first]: string[]): Map<string, Variable> {
+  /** Cluster variables are read from the first host with a role, or else from the first host. */
+  private clusterVariables(hosts: string[]): Map<string, Variable> {
+    const first = hosts.find((host) => this.rolesOf(host).length > 0) ?? hosts[0];
     return first === undefined ? new Map() : variablesOf(this.inventory, first);
   }
 
-  /** The API entry: a kube-vip address or Kubespray's external load balancer. */
+  /** The API entry: a kube-vip address or an external load balancer. */
   private entry(hosts: string[]): object {
     const variables = this.clusterVariables(hosts);
     const virtual = this.value(variables, 'virtualAddress');
@@ -259,12 +269,33 @@ class AnsibleImport {
     for (const [, key = ''] of balancer.matchAll(/(\w+)["']?\s*:/g))
       if (given && key !== 'address' && key !== 'port')
         this.list({ ...given, path: `${given.path}.${key}` }, 'unknownField');
-    return address ? balancerEntry(address, port === undefined ? undefined : Number(port)) : { kind: 'host' };
+    return address ? balancerEntry(address, port === undefined ? undefined : Number(port)) : this.kubeaszEntry();
+  }
+
+  /** kubeasz repeats the API's address on each of its load balancers. */
+  private kubeaszEntry(): object {
+    let entry: ReturnType<typeof balancerEntry> | undefined;
+    for (const host of ['ex_lb', 'ex-lb'].flatMap((group) => [...membersOf(this.inventory, group)])) {
+      const variables = variablesOf(this.inventory, host);
+      // Leave a conflicting address unread, so that it is reported.
+      if (entry && variables.get(meanings.balancerAddress[0])?.value !== entry.address) continue;
+      const address = this.value(variables, 'balancerAddress');
+      if (!address) continue;
+      const port = this.number(variables, 'balancerPort', 1, 65535);
+      entry ??= balancerEntry(address, port);
+    }
+    return entry ?? { kind: 'host' };
   }
 
   private kubernetes(hosts: string[]): object {
-    const variables = this.clusterVariables(hosts);
+    const variables = new Map(this.clusterVariables(hosts));
     const group = kubespray.flatMap((name) => this.inventory.groups.get(name) ?? [])[0];
+    // Outside Kubespray, this variable is the domain of the hosts.
+    const hostDomain = group ? undefined : variables.get('dns_domain');
+    if (hostDomain) {
+      this.list(hostDomain, 'unknownField');
+      variables.delete(hostDomain.name);
+    }
     if (group && !variables.has('CLUSTER_CIDR') && !this.variable(variables, 'version')) {
       this.guesses.push({ path: 'kube_version', line: group.line, value: '', reason: 'groupVars' });
     }

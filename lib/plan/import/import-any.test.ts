@@ -5,6 +5,7 @@ import { planToYaml } from '@/lib/plan/document/plan-yaml';
 import { importAny, planNameOf } from '@/lib/plan/import/import-any';
 import { workOf } from '@/lib/plan/import/testing/work';
 import { samplePlan } from '@/lib/plan/samples';
+import { defaultKubernetesVersion } from '../releases/component-releases';
 
 const sample = (name: string) => readFileSync(path.join(import.meta.dirname, 'samples', name), 'utf8');
 
@@ -112,4 +113,26 @@ describe('plan-name', () => {
   ])('converts the file name %s to the plan name %s', (file, name) => {
     expect(planNameOf(file)).toBe(name);
   });
+});
+
+test.each([
+  ['csv', 'name,address,roles\ncp-1,192.0.2.11,master etcd worker'],
+  ['csv', '192.0.2.11\n192.0.2.12'],
+  ['ansible', '[masters]\n192.0.2.11'],
+  ['sshConfig', 'Host cp-1\n  HostName 192.0.2.11'],
+  ['rke', 'nodes:\n- {address: 192.0.2.11, user: root, role: [controlplane]}'],
+  [
+    'sealos',
+    'apiVersion: apps.sealos.io/v1beta1\nkind: Cluster\nspec: {hosts: [{ips: [192.0.2.11], roles: [master]}]}',
+  ],
+])('a file in the format %s without a Kubernetes version gets that of a new plan', (format, text) => {
+  const kubernetes = { version: defaultKubernetesVersion };
+  expect(importAny(text)).toMatchObject({ format, imported: { plan: { kubernetes } } });
+});
+
+test.each([
+  '[masters]\n192.0.2.11 kube_version=1.36.3',
+  'schemaVersion: 3\nname: old\nhosts: []\nentry: {api: {kind: host}, application: {kind: none}}',
+])('a stated version and the default of a Slipway plan are preserved: %j', (text) => {
+  expect(importAny(text).imported?.plan.kubernetes.version).toBe('v1.36.3');
 });

@@ -1,10 +1,11 @@
 import { type Path, readYaml } from '../document/read-yaml';
-import { planSchema, planSchemaVersion, type Role } from '../schema';
+import type { Role } from '../schema';
 import { certificateNames, type ImporterFieldPaths } from './foreign-cluster';
 import { ForeignDocument, type SkipReasonsByPath } from './foreign-document';
 import type { ImportResult } from './imported';
-import { excludeJumpHosts } from './jump-hosts';
 import { nodeNames } from './node-names';
+import { excludeNonMembers } from './non-members';
+import { importedPlan } from './plan-of-hosts';
 import { SecretList } from './secret-list';
 
 const roles: Record<string, Role> = { controlplane: 'control-plane', etcd: 'etcd', worker: 'worker' };
@@ -95,7 +96,6 @@ export function importRke(text: string, name = 'imported', asked?: ImporterField
   const { names, guesses, places } = namesOf(file);
   const hosts = hostsOf(file, secrets, names);
   const whole = {
-    schemaVersion: planSchemaVersion,
     name: planName,
     hosts,
     entry: { api: { kind: 'host' }, application: { kind: 'none' } },
@@ -104,10 +104,10 @@ export function importRke(text: string, name = 'imported', asked?: ImporterField
   };
   if (hosts.length === 0 && file.errors.length === 0) file.say('noHosts', ['nodes'], '');
   if (file.errors.length > 0) return { imported: null, errors: file.errors };
-  const { plan, jumpHosts, notes } = excludeJumpHosts(planSchema.parse(whole), places, secrets);
+  const { plan, nonMembers, notes } = excludeNonMembers(importedPlan(whole), places, secrets);
   return {
     imported: {
-      ...{ plan, jumpHosts },
+      ...{ plan, nonMembers },
       notCarriedOver: [...file.notCarriedOver(), ...notes].sort((a, b) => a.line - b.line),
       guesses: [...guesses, ...file.guesses],
       secrets: secrets.of(planName),

@@ -1,11 +1,12 @@
 import { stringify } from 'yaml';
 import { type Path, readYaml } from '../document/read-yaml';
 import { versionsByName } from '../releases/rainbond-releases';
-import { type Plan, planSchema, planSchemaVersion, type Role } from '../schema';
+import type { Plan, Role } from '../schema';
 import type { ImporterFieldPaths } from './foreign-cluster';
 import { ForeignDocument, type SkipReasonsByPath } from './foreign-document';
 import type { ImportResult } from './imported';
 import { nodeNames } from './node-names';
+import { importedPlan } from './plan-of-hosts';
 import { SecretList } from './secret-list';
 import { isSecretName, shownValue } from './shown-value';
 
@@ -42,7 +43,6 @@ export function importRoi(text: string, name = 'imported', asked?: ImporterField
   const names = namesOf(file);
   const hosts = hostsOf(file, secrets, names);
   const plan = {
-    schemaVersion: planSchemaVersion,
     name,
     hosts,
     entry: { api: { kind: 'host' }, application: { kind: 'none' } },
@@ -56,7 +56,7 @@ export function importRoi(text: string, name = 'imported', asked?: ImporterField
   if (file.errors.length > 0) return { imported: null, errors: file.errors };
   return {
     imported: {
-      plan: planSchema.parse(plan),
+      plan: importedPlan(plan),
       notCarriedOver: file.notCarriedOver(),
       guesses: [...names.guesses, ...file.guesses],
       secrets: secrets.of(name),

@@ -2,8 +2,8 @@ import { documentLevelError } from '../document/document-error';
 import { textLimits } from '../document/read-yaml';
 import { hostSchema, maxJumpHosts, type PlanHop } from '../schema';
 import type { ImportResult, NotCarriedOver } from './imported';
-import { excludeJumpHosts } from './jump-hosts';
 import { nodeNames } from './node-names';
+import { excludeNonMembers } from './non-members';
 import { parseJumps } from './parse-jumps';
 import { planOfHosts } from './plan-of-hosts';
 import { addressOf, SshConfig, type SshOption, type SshOptions } from './read-ssh-config';
@@ -39,12 +39,12 @@ export function importSshConfig(text: string, name = 'imported'): ImportResult {
       ssh: { user, port: portOf(options, notes), ...(via.length > 0 ? { via } : {}) },
     });
   });
-  const { plan, jumpHosts, notes: left } = excludeJumpHosts(planOfHosts(name, hosts), places, secrets);
+  const { plan, nonMembers, notes: left } = excludeNonMembers(planOfHosts(name, hosts), places, secrets);
   config.listUnused();
   const notCarriedOver = [...notes, ...left].sort((a, b) => a.line - b.line);
   return {
     imported: {
-      ...{ plan, jumpHosts, notCarriedOver },
+      ...{ plan, nonMembers, notCarriedOver },
       ...{ guesses: named.guesses, secrets: secrets.of(name) },
     },
     errors: [],

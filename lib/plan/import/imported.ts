@@ -56,6 +56,7 @@ export const importReasons = [
   'otherConnection',
   'otherFamily',
   'otherProxy',
+  'otherPurpose',
   'otherSheet',
   'overridden',
   'placeholder',
@@ -138,8 +139,8 @@ export type ImportedSecret = {
 
 export type Imported = {
   plan: Plan;
-  /** Dedicated jump hosts. Also listed in `notCarriedOver`. */
-  jumpHosts?: PlanHost[];
+  /** Dedicated jump hosts and other machines outside the cluster. Also listed in `notCarriedOver`. */
+  nonMembers?: PlanHost[];
   notCarriedOver: NotCarriedOver[];
   guesses: Guess[];
   secrets: ImportedSecret[];

@@ -14,12 +14,12 @@ const compounds: [AnyRole, RegExp][] = [
 const stems: [AnyRole, RegExp][] = [
   [
     'control-plane',
-    /\b(control ?planes?|masters?|controllers?|control|ctrl|cp|managers?)\b|主?控制(平面|面|器)?(?!台)|主控|管控|(管理|主)(?=节点| *$)/g,
+    /\b(control ?planes?|masters?|controllers?|control|ctrl|cp|managers?|apiserver(?! (s?lb|vip|endpoint|load|proxy|负载)))\b|主?控制(平面|面|器)?(?!台)|主控|管控|(管理|主)(?=节点| *$)/g,
   ],
   ['etcd', /\betcds?\b/g],
   [
     'worker',
-    /\b(workers?|work|minions?|slaves?|computes?|data ?planes?)\b|工作(负载)?|计算|(从|子|业务|应用)(?=节点| *$)/g,
+    /\b(workers?|work|minions?|slaves?|computes?|data ?planes?|kube let)\b|工作(负载)?|计算|(从|子|业务|应用)(?=节点| *$)/g,
   ],
   ['gateway', /\b(gateways?|ingress)\b|网关/g],
   ['build', /\b(builds?|builders?|chaos)\b|构建/g],
@@ -27,7 +27,9 @@ const stems: [AnyRole, RegExp][] = [
 
 /** Excludes other software's masters and workers, and negated roles. */
 const notOurs =
-  /\b(mysql|mariadb|db|database|redis|mongo\w*|postgres\w*|pg|es|elastic\w*|kafka|spark|hadoop|jenkins|gitlab|salt|puppet|ansible|nfs|ceph|dns|lb|load ?balancers?|haproxy|keepalived|nginx|harbor|domain|non?|not|del|remove)\b|数据库|存储|非/;
+  /\b(mysql|mariadb|db|database|redis|mongo\w*|postgres\w*|pg|es|elastic\w*|kafka|spark|hadoop|jenkins|gitlab|salt|puppet|ansible|nfs|ceph|dns|lb|load ?balancers?|haproxy|keepalived|nginx|harbor|domain|non?|not|del|remove)\b|数据库|存储|负载均衡|镜像仓库|非/;
+/** Programs in a list of a node's components that add no role. */
+const nodePrograms = /\b(kube (proxy|adm|ctl)|(kube )?scheduler|containerd|docker|flanneld?|calico|coredns)\b/g;
 const kubernetes = /k8s|k3s|k0s|rke2?\b|kubernetes|kube|\brbd|rainbond/g;
 const machine = /\b(nodes?|servers?|agents?|hosts?|machines?|vms?)\b|节点|服务器|主机/g;
 const filler =
@@ -44,6 +46,10 @@ const wordsOf = (phrase: string) =>
     .replace(/\P{L}+/gu, ' ')
     .replace(/ingress controllers?/, 'ingress')
     .trim();
+
+const unknownIn = (words: string) => words.replace(machine, ' ').replace(filler, ' ').replace(/ +/g, ' ').trim();
+
+export const namesOtherSoftware = (phrase: string): boolean => notOurs.test(wordsOf(phrase));
 
 /** Whether the group names follow K3s or RKE2, where "server" means a control plane node rather than any machine. */
 export function serversAreControlPlanes(phrases: Iterable<string>): boolean {
@@ -71,10 +77,11 @@ export function rolesOfPhrase(phrase: string, servers = false): { roles: AnyRole
   // Only a word before the role qualifies it: `redis master`, but not `master nfs`.
   const other = rest.search(notOurs);
   if (other < 0 || stems.some(([, stem]) => rest.slice(0, other).search(stem) >= 0)) take(stems);
-  const unknown = rest.replace(machine, ' ').replace(filler, ' ').replace(/ +/g, ' ').trim();
+  const unknown = unknownIn(rest);
   const roles = found.sort((a, b) => a.at - b.at).map(({ role }) => role);
   if (unknown === 'mysql' || unknown === 'ceph') return { roles: [...roles, unknown], unknown: '' };
-  if (roles.length > 0) return { roles, unknown };
+  if (roles.length > 0) return { roles, unknown: unknownIn(rest.replace(nodePrograms, ' ')) };
+  if (words !== '' && words.replace(nodePrograms, '').trim() === '') return { roles, unknown: '' };
   // Words such as "node" imply a role only when unqualified: a storage node isn't a worker.
   const alone = unknown === '' || /\bkube (node|agent|server)s?$/.test(words);
   if (alone && servers && /\bservers?\b/.test(words)) return { roles: ['control-plane'], unknown: '' };

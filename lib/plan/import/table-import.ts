@@ -20,14 +20,14 @@ import { type CombinedHost, combineRows } from './combine-rows';
 import type { ReadColumn } from './guess-columns';
 import type { Heading } from './headings';
 import type { Guess, GuessReason, ImportResult, NotCarriedOver } from './imported';
-import { excludeJumpHosts } from './jump-hosts';
 import { mergedRoleCells } from './merged-roles';
 import { nodeNames } from './node-names';
 import { nonHostReason } from './non-hosts';
+import { excludeNonMembers } from './non-members';
 import { parseJumps } from './parse-jumps';
 import { planOfHosts } from './plan-of-hosts';
 import type { Cell } from './read-csv';
-import { phrasesOf, rolesOfPhrase, serversAreControlPlanes } from './role-words';
+import { namesOtherSoftware, phrasesOf, rolesOfPhrase, serversAreControlPlanes } from './role-words';
 import { firstEndpoint, RowCells } from './row-cells';
 import { SecretList } from './secret-list';
 import { secretMask, shownValue } from './shown-value';
@@ -83,6 +83,7 @@ export class TableImport {
         given: given || address,
         path: given || address,
         line: (this.cells.cell(record, 'name') ?? record[0])?.line ?? 0,
+        hasPurpose: this.hasPurpose(record),
       };
     });
     const named = nodeNames(places);
@@ -91,10 +92,10 @@ export class TableImport {
     if (hosts.length === 0 && this.errors.length === 0) this.errors.push(this.noHosts());
     if (this.errors.length > 0) return { imported: null, errors: this.errors.slice(0, textLimits.errors) };
     const kind = this.cells.places.has('hypervisor') && !this.cells.places.has('domain') ? 'hypervisor' : 'rack';
-    const { plan, jumpHosts, notes } = excludeJumpHosts(planOfHosts(this.name, hosts, kind), places, this.secrets);
+    const { plan, nonMembers, notes } = excludeNonMembers(planOfHosts(this.name, hosts, kind), places, this.secrets);
     return {
       imported: {
-        ...{ plan, jumpHosts },
+        ...{ plan, nonMembers },
         notCarriedOver: [...this.notes.values(), ...notes].sort((a, b) => a.line - b.line),
         guesses: this.guesses.sort((a, b) => a.line - b.line),
         secrets: this.secrets.of(this.name),
@@ -176,6 +177,11 @@ export class TableImport {
 
   private headingOf(record: Cell[]): Heading | undefined {
     return this.table.headings?.findLast(({ cell }) => cell.line < (record[0]?.line ?? 0));
+  }
+
+  private hasPurpose(record: Cell[]): boolean {
+    const role = this.cells.value(record, 'roles');
+    return role === '' ? namesOtherSoftware(this.headingOf(record)?.cell.text ?? '') : !isUnticked(role);
   }
 
   /** A row without roles inherits the roles of its heading. */
@@ -337,8 +343,10 @@ export class TableImport {
     if (isBlank(cell.text) || isUnticked(cell.text)) return [];
     return phrasesOf(isTicked(cell.text) ? column.title : cell.text).flatMap((phrase) => {
       const { roles, unknown } = rolesOfPhrase(phrase, this.servers);
-      const shown = column.guessed || /[\d:@]/.test(phrase) ? '' : shownValue(unknown);
-      if (unknown !== '') this.list(cell, 'roles', shown, 'unknownRole');
+      // A guessed column may be free text with passwords, which are never Chinese words.
+      const hidden = (column.guessed && !/^\p{Script=Han}+$/u.test(unknown)) || /[\d:@]/.test(phrase);
+      if (unknown !== '')
+        this.list(cell, (column.guessed && column.title) || 'roles', hidden ? '' : shownValue(unknown), 'unknownRole');
       return roles;
     });
   }

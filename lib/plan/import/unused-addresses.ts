@@ -12,10 +12,10 @@ const ofRows: ImportReason[] = ['aboveTitles', 'noAddress', 'switchedOff', 'stru
  * @param secretTexts cells that must not be quoted, even in part
  */
 export function withUnusedAddresses(imported: Imported, lines: readonly string[], secretTexts: string[]): Imported {
-  const { plan, jumpHosts = [], secrets } = imported;
+  const { plan, nonMembers = [], secrets } = imported;
   const notes = imported.notCarriedOver.map((note) => ({ ...note }));
   const known = new Set([
-    ...[...plan.hosts, ...jumpHosts].flatMap(({ address, internalAddress, ssh }) => [
+    ...[...plan.hosts, ...nonMembers].flatMap(({ address, internalAddress, ssh }) => [
       ...[address, internalAddress],
       ...(ssh.via ?? []).map((hop) => hop.address),
     ]),

@@ -55,7 +55,7 @@ test.each(files)('%s imports identically through the CLI, a file drop, a paste a
   expect({ ...pasted?.plan, name: '' }).toEqual({ ...plan, name: '' });
   expect(pasted?.notCarriedOver).toEqual(notCarriedOver);
   const added = inEditor
-    ? inEditor.hosts.filter((_, index) => !inEditor.jumpHosts.has(index))
+    ? inEditor.hosts.filter((_, index) => !inEditor.nonMembers.has(index))
     : addHosts(newPlan('x', 'empty'), parseHostLines(text).hosts, { roles: [], ssh: {} }).plan.hosts;
   expect(machines(added)).toEqual(machines(plan.hosts));
 });

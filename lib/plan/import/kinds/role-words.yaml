@@ -33,9 +33,9 @@
   - m2 192.0.2.12 control-plane
   - e1 192.0.2.13 etcd
   - w1 192.0.2.21 worker
-  - s1 192.0.2.31
   listed:
   - unknownRole
+  - otherPurpose
   texts:
   - |
     Hostname,IP,Role

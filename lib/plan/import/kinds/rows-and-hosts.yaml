@@ -172,7 +172,6 @@
 - file: other-heading.txt
   hosts:
   - m1 192.0.2.11 control-plane
-  - db1 192.0.2.31
   texts:
   - |
     Masters:
@@ -500,7 +499,6 @@
 - file: primary-balancer.csv
   hosts:
   - m1 192.0.2.11 control-plane
-  - lb1 192.0.2.31
   listed: [unknownRole]
   texts:
   - |

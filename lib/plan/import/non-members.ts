@@ -3,12 +3,17 @@ import type { NotCarriedOver } from './imported';
 import type { SecretList } from './secret-list';
 
 /** A host's name and line in the source file. */
-export type HostSourcePosition = { path: string; line: number };
+export type HostSourcePosition = {
+  path: string;
+  line: number;
+  /** Whether the file states the host's purpose, so that a lack of roles isn't an omission. */
+  hasPurpose?: boolean;
+};
 
-type WithoutJumpHosts = {
+type Members = {
   plan: Plan;
   /** The removed hosts, which the editor can still add. */
-  jumpHosts: PlanHost[];
+  nonMembers: PlanHost[];
   /** One note per removed host. */
   notes: NotCarriedOver[];
 };
@@ -16,20 +21,20 @@ type WithoutJumpHosts = {
 const leadsTo = (hop: PlanHop, { address, ssh }: PlanHost) => hop.address === address && hop.port === ssh.port;
 
 /**
- * Removes jump hosts without a role from the host list; other hosts still connect through them. A jump host with a role
- * stays, and doesn't connect through itself.
+ * Removes hosts without a role that are jump hosts or have another purpose, such as load balancers. Other hosts still
+ * connect through a removed jump host. A jump host with a role stays, and doesn't connect through itself.
  * @param secrets its credential paths are updated to the new host indices
  */
-export function excludeJumpHosts(
-  plan: Plan,
-  places: readonly HostSourcePosition[],
-  secrets: SecretList,
-): WithoutJumpHosts {
+export function excludeNonMembers(plan: Plan, places: readonly HostSourcePosition[], secrets: SecretList): Members {
   const hosts = plan.hosts.map((host) => reachedDirectly(host));
   const isJumpHost = jumpHostsAmong(hosts);
-  const jumpHosts = hosts.filter((host) => host.roles.length === 0 && isJumpHost(host));
+  // A general server list describes no cluster, so any of its hosts may become a node.
+  const hasNodes = hosts.some(({ roles }) => roles.includes('control-plane') || roles.includes('worker'));
+  const outside = hosts.filter(
+    (host, index) => host.roles.length === 0 && (isJumpHost(host) || (hasNodes && places[index]?.hasPurpose)),
+  );
   // If every host is a jump host, they form a cycle: remove none.
-  const left = new Set(jumpHosts.length === hosts.length ? [] : jumpHosts);
+  const left = new Set(outside.length === hosts.length ? [] : outside);
   const kept = hosts.filter((host) => !left.has(host));
   const placeOf = new Map(kept.map((host, index) => [host, index]));
   secrets.move((path) => {
@@ -43,10 +48,12 @@ export function excludeJumpHosts(
   for (const { failureDomain } of kept) domainsLeft.delete(failureDomain);
   const notes = hosts.flatMap((host, index): NotCarriedOver[] => {
     const { path, line } = places[index] ?? { path: host.name, line: 1 };
-    return left.has(host) ? [{ path, line, value: '', reason: 'jumpHost' }] : [];
+    if (!left.has(host)) return [];
+    if (isJumpHost(host)) return [{ path, line, value: '', reason: 'jumpHost' }];
+    return [{ path, line, value: path === host.address ? '' : host.address, reason: 'otherPurpose' }];
   });
   const domains = plan.domains.filter(({ name }) => !domainsLeft.has(name));
-  return { plan: { ...plan, domains, hosts: kept }, jumpHosts: [...left], notes };
+  return { plan: { ...plan, domains, hosts: kept }, nonMembers: [...left], notes };
 }
 
 /** Returns a predicate for whether a host is another host's jump host. */
