@@ -1,4 +1,6 @@
-import type { Plan } from '@/lib/plan/schema';
+import type { FactsByHost } from '@/lib/plan/facts';
+import { findVipLink } from '@/lib/plan/network/vip-link';
+import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { traits } from '../lists/traits';
 import type { ByModuleKind, EntryTraits } from '../module';
 import { onExistingCluster } from '../of-plan';
@@ -24,3 +26,13 @@ export const vipsOf = ({ entry: { api, application } }: Pick<Plan, 'entry'>) => 
   ...(isVirtual(api) ? [{ entry: 'api' as const, vip: api }] : []),
   ...(isVirtual(application) ? [{ entry: 'application' as const, vip: application }] : []),
 ];
+
+/** The VIPs that a host can hold: the API VIP on control planes, the application VIP on gateways. */
+export const vipsForHost = (plan: Plan, host: PlanHost) =>
+  vipsOf(plan).filter(({ entry }) => host.roles.includes(entry === 'api' ? 'control-plane' : 'gateway'));
+
+/** The host's addresses that VRRP uses, other than its internal address. */
+export const secondaryVrrpAddresses = (plan: Plan, host: PlanHost, facts: FactsByHost): string[] =>
+  vipsForHost(plan, host)
+    .flatMap(({ vip }) => findVipLink(vip, internalAddressOf(host), facts[host.name]?.addresses)?.address ?? [])
+    .filter((address) => address !== internalAddressOf(host));

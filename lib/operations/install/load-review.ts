@@ -84,7 +84,7 @@ export async function loadReview(planId: string, unsaved?: Plan): Promise<Review
     report,
     before,
     changes: installed ? changesOf(installed, plan) : [],
-    fixes: fixesOfNextInstall({ plan, installed, installedFixes }),
+    fixes: fixesOfNextInstall({ plan, facts, installed, installedFixes }),
     beyond,
     artifacts: null,
     runbook: null,

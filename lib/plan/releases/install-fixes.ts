@@ -16,6 +16,7 @@ export const installFixes = [
   'protection-watch',
   'rainbond-plugins',
   'host-network',
+  'vip-network',
   'build-cache',
   'single-api',
   'shared-packages',

@@ -6,7 +6,7 @@ import type { FindingValues } from '../finding';
 import { findingsOf } from '../findings';
 import { applyFix } from '../fixes/apply-fix';
 import { installFixes } from '../releases/install-fixes';
-import { samplePlan } from '../samples';
+import { sampleFactsOf, samplePlan } from '../samples';
 import { type Plan, planSchema, rainbondSchema } from '../schema';
 import { strictTranslator } from '../testing/texts';
 import { fixesAfterInstall, fixesOfNextInstall } from './update';
@@ -24,11 +24,16 @@ const earlier = (edit: Edit = () => {}) =>
       applicationVolumes: true,
       consoleTls: { domain: 'console.example', credential: 'tls' },
     });
+    Object.assign(plan.entry.application, { address: '192.0.2.101' });
     edit(plan);
   }, 'rainbond-three-hosts');
 
+const facts = sampleFactsOf(earlier(), ({ addresses }) => {
+  addresses.push({ interface: 'users0', address: '192.0.2.11', prefix: 24, family: 'inet' });
+});
+
 const findingOf = (plan: Plan, installedFixes: readonly string[] | null = [], installed: Plan | null = plan) =>
-  findingsOf({ plan, facts: {}, bundle: null, installed, installedFixes }).find(({ id }) => id === 'plan.update');
+  findingsOf({ plan, facts, bundle: null, installed, installedFixes }).find(({ id }) => id === 'plan.update');
 
 function detailOf(language: 'en' | 'zh', values: FindingValues): string {
   const t = strictTranslator(language, textsOf(language)) as FindingTexts;
@@ -43,6 +48,7 @@ function fixed(plan: Plan, installedFixes: string[] = []): Plan {
 describe('plan.update', () => {
   test.each<[string, Edit, string[]]>([
     ['every feature', () => {}, []],
+    ['one network', ({ entry }) => Object.assign(entry.application, { address: '10.0.0.101' }), ['vip_network']],
     [
       'its own over-provisioning',
       ({ storage }) => Object.assign(storage, { overProvisioningPercent: 100 }),
@@ -98,7 +104,7 @@ describe('plan.update', () => {
   });
 
   test('an install applies a fix only if its required plan field is set', () => {
-    const cluster = { installed: earlier(), installedFixes: [] };
+    const cluster = { installed: earlier(), installedFixes: [], facts };
     expect(fixesOfNextInstall({ ...cluster, plan: earlier() })).not.toContain('builds');
     expect(fixesOfNextInstall({ ...cluster, plan: fixed(earlier()) })).toEqual(installFixes);
   });

@@ -1,8 +1,10 @@
 import { z } from 'zod';
 import { hasManagedMysql } from '@/lib/modules/database/in-cluster';
+import { secondaryVrrpAddresses } from '@/lib/modules/entry/of-plan';
 import { distributionOf, rainbondOf, traitsOf } from '@/lib/modules/of-plan';
 import { rainbondImageRepository } from '@/lib/modules/rainbond/common';
 import { hasSingleApi, rainbondReplicas } from '../availability/requirements/replicas';
+import type { FactsByHost } from '../facts';
 import { fix } from '../fixes/fix';
 import { preloadOf } from '../images/preloaded-images';
 import { newApplicationFailoverSeconds, supportsApplicationFailover } from '../kubernetes/failover';
@@ -17,7 +19,7 @@ import { type RuleContext, rule } from '../rule';
 import { type Plan, rainbondSchema } from '../schema';
 
 type Scope = {
-  affects: (plan: Plan) => boolean;
+  affects: (plan: Plan, facts: FactsByHost) => boolean;
   /** Sets the plan field that the fix requires. Returns false if the field was already set. */
   enable?: (plan: Plan) => boolean;
 };
@@ -50,6 +52,9 @@ const scopes: Record<InstallFix, Scope> = {
   'new-volumes': { affects: (plan) => redirectedClassOf(plan) !== null },
   'open-files': { affects: (plan) => distributionOf(plan).made },
   'host-network': { affects: (plan) => distributionOf(plan).made },
+  'vip-network': {
+    affects: (plan, facts) => plan.hosts.some((host) => secondaryVrrpAddresses(plan, host, facts).length > 0),
+  },
   'mysql-image': { affects: hasManagedMysql },
   'mysql-stop': { affects: hasManagedMysql },
   'gateway-failover': { affects: (plan) => Boolean(rainbondOf(plan).apisix) },
@@ -74,11 +79,13 @@ const scopes: Record<InstallFix, Scope> = {
   },
 };
 
-type Cluster = Pick<RuleContext, 'plan' | 'installed' | 'installedFixes'>;
+type Cluster = Pick<RuleContext, 'plan' | 'installed' | 'installedFixes'> & { facts?: FactsByHost };
 
-function missingFixes({ plan, installed, installedFixes }: Cluster): InstallFix[] {
+function missingFixes({ plan, installed, installedFixes, facts = {} }: Cluster): InstallFix[] {
   if (!installed || !installedFixes) return [];
-  return installFixes.filter((id) => !installedFixes.includes(id) && [installed, plan].every(scopes[id].affects));
+  return installFixes.filter(
+    (id) => !installedFixes.includes(id) && [installed, plan].every((each) => scopes[id].affects(each, facts)),
+  );
 }
 
 const lacksField = (plan: Plan, id: InstallFix): boolean => scopes[id].enable?.(structuredClone(plan)) ?? false;
@@ -98,7 +105,7 @@ export function fixesAfterInstall(cluster: Cluster): InstallFix[] {
 
 const enableFixes = fix('enable-fixes', z.strictObject({ fixes: z.string() }), (plan, { fixes }) =>
   installFixes
-    .filter((id) => fixes.split(',').includes(id) && scopes[id].affects(plan))
+    .filter((id) => fixes.split(',').includes(id) && scopes[id].affects(plan, {}))
     .map((id) => scopes[id].enable?.(plan))
     .includes(true),
 );

@@ -1,3 +1,4 @@
+import { findVipLink, type VipLink } from '@/lib/plan/network/vip-link';
 import { checkRoute } from '@/lib/plan/rainbond/gateway';
 import type { Target } from '@/lib/runbook/context';
 import { apiReady } from '@/lib/runbook/health';
@@ -23,9 +24,17 @@ const check = `#!/bin/sh
 exec curl -sfk -o /dev/null -m 2 https://localhost:6443/readyz
 `;
 
-export function interfaceOf(vip: Vip, host: Target): string {
-  return vip.interface || host.interface;
+/**
+ * VRRP and the checks of peers use the virtual IP's own network. Over any other, a partition would leave two hosts
+ * answering clients for the same address.
+ */
+export function linkOf(vip: Vip, host: Target): VipLink {
+  const found = findVipLink(vip, host.address, host.facts.addresses);
+  return found ?? { interface: vip.interface || host.interface, address: host.address };
 }
+
+export const peerAddressesOf = ({ vip, members }: VrrpInstance, host: Target): string[] =>
+  members.filter((peer) => peer !== host).map((peer) => linkOf(vip, peer).address);
 
 /** Bash condition that is true if this host has the virtual IP. */
 export const hasVipCondition = (vip: Vip, device: string) =>
@@ -69,9 +78,9 @@ export function instancesOf(context: Omit<EntryContext, 'first'>, host: Target):
 const checkScript = (name: string, parameters: Record<string, string | number>): string =>
   `#!/bin/bash\n${scriptFile(`lib/modules/entry/keepalived/${name}.sh`, parameters)}\n`;
 
-function apiCheckOf({ plan, vipHolders }: EntryContext, host: Target): string {
+function apiCheckOf({ plan }: EntryContext, host: Target, instance: VrrpInstance): string {
   if (!plan.kubernetes.fastFailover) return check;
-  const peers = vipHolders.filter((peer) => peer !== host).map(({ address }) => `https://${address}:6443/readyz`);
+  const peers = peerAddressesOf(instance, host).map((address) => `https://${address}:6443/readyz`);
   return checkScript('patient-check', {
     own: 'https://localhost:6443/readyz',
     peers: peers.join(' '),
@@ -82,7 +91,7 @@ function apiCheckOf({ plan, vipHolders }: EntryContext, host: Target): string {
 function gatewayCheckOf({ plan, gateways }: EntryContext, host: Target, { vip, checks }: VrrpInstance): string {
   const { apisix, gatewayHealth = 'http://localhost/' } = rainbondOf(plan);
   // A host and its peers check the same URL. If their results differed, all of them could release the virtual IP.
-  const urlOf = ({ address, name }: Target) => `http://${address}/${apisix ? name : ''}`;
+  const urlOf = (gateway: Target) => `http://${linkOf(vip, gateway).address}/${apisix ? gateway.name : ''}`;
   const shared = checks.includes('api');
   return checkScript('gateway-check', {
     own: apisix ? urlOf(host) : gatewayHealth,
@@ -133,13 +142,17 @@ const patientScript = (name: keyof typeof scripts) => `vrrp_script ${name} {
  * Priorities are far apart: with equal ones, two backups became master at once and the loser's announcement stayed in
  * effect (6.9 s failover instead of 1.5 s). `nopreempt` requires an unweighted check, which puts a host into FAULT.
  */
-function instanceText({ name, vip, members, checks, password }: VrrpInstance, host: Target, version: number): string {
-  const device = interfaceOf(vip, host);
+function instanceText(instance: VrrpInstance, host: Target, version: number): string {
+  const { name, vip, members, checks, password } = instance;
+  const { interface: device, address: source } = linkOf(vip, host);
   const rank = members.indexOf(host);
   const apart = Math.max(1, Math.min(50, Math.floor(240 / members.length)));
   const version2 = vip.vrrpVersion === 2;
   const interval = version2 ? Math.max(1, Math.round(vip.advertIntervalSeconds)) : vip.advertIntervalSeconds;
-  const peers = members.filter((peer) => peer !== host).map(({ address }) => `    ${address}`);
+  const peers = peerAddressesOf(instance, host).map((address) => `    ${address}`);
+  // A host that has lost the cluster's network reaches neither etcd nor the pods of other hosts.
+  const tracked =
+    source !== host.address && peers.length > 0 ? `  track_interface {\n    ${host.interface}\n  }\n` : '';
   return `vrrp_instance ${name} {
   state BACKUP
   nopreempt
@@ -150,11 +163,11 @@ ${vip.vrrpVersion === version ? '' : `  version ${vip.vrrpVersion}\n`}  priority
   garp_master_delay 1
   garp_master_refresh 5
 ${version2 ? `  authentication {\n    auth_type PASS\n    auth_pass @{secret:${password}}\n  }\n` : ''}${
-  peers.length > 0 ? `  unicast_src_ip ${host.address}\n  unicast_peer {\n${peers.join('\n')}\n  }\n` : ''
+  peers.length > 0 ? `  unicast_src_ip ${source}\n  unicast_peer {\n${peers.join('\n')}\n  }\n` : ''
 }  virtual_ipaddress {
     ${vip.address}/32 dev ${device}
   }
-  track_script {
+${tracked}  track_script {
 ${checks.map((check) => `    ${check}`).join('\n')}
   }
 }
@@ -185,18 +198,18 @@ export function keepalived(context: EntryContext, host: Target): Step {
   const instances = instancesOf(context, host);
   const first = host.name === context.first.name && vip !== null;
   const secret = instances.some((instance) => instance.vip.vrrpVersion === 2);
-  const checks = instances.flatMap((instance) => instance.checks);
+  const ofApi = instances.find((instance) => instance.checks.includes('api'));
   const ofGateway = instances.find((instance) => instance.checks.includes('gateway'));
   const files = [
     file(configPath, secret ? '0600' : '0644', keepalivedConfig(instances, host, context.plan.kubernetes.fastFailover)),
-    ...(checks.includes('api') ? [file(checkPath, '0755', apiCheckOf(context, host))] : []),
+    ...(ofApi ? [file(checkPath, '0755', apiCheckOf(context, host, ofApi))] : []),
     ...(ofGateway ? [file(gatewayCheckPath, '0755', gatewayCheckOf(context, host, ofGateway))] : []),
   ];
   const running = `running() { systemctl is-active --quiet keepalived || { echo 'keepalived is not active'; return 1; }; }`;
   // The VIP is briefly unassigned while Keepalived takes it over, and a request would then hang for the full 3 s.
   const served = first
     ? `${apiReady}
-served() { ${hasVipCondition(vip, quote(interfaceOf(vip, host)))} || curl -sk --noproxy '*' -o /dev/null --connect-timeout 0.5 -m 3 https://${vip.address}:6443/readyz || { echo '${vip.address} is unreachable'; return 1; }; api_ready ${vip.address}:6443; }`
+served() { ${hasVipCondition(vip, quote(linkOf(vip, host).interface))} || curl -sk --noproxy '*' -o /dev/null --connect-timeout 0.5 -m 3 https://${vip.address}:6443/readyz || { echo '${vip.address} is unreachable'; return 1; }; api_ready ${vip.address}:6443; }`
     : '';
   return step({
     action: 'keepalived',

@@ -8,7 +8,9 @@ import { scriptFile } from '@/lib/text/script-file';
 import { keepalivedConfig } from './host';
 import type { Vip } from './schema';
 
-const hosts = [1, 2, 3].map((n) => ({ name: `n${n}`, address: `192.0.2.${n}`, interface: 'eth0' }) as Target);
+const hosts = [1, 2, 3].map(
+  (n) => ({ name: `n${n}`, address: `192.0.2.${n}`, interface: 'eth0', facts: {} }) as Target,
+);
 const vip: Vip = {
   ...{ kind: 'keepalived', address: '192.0.2.100', interface: '', virtualRouterId: 88, vrrpVersion: 3 },
   // Priorities differ by a fraction of this interval, which must outlast the delays of a busy machine.

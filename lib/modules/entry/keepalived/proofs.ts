@@ -5,7 +5,7 @@ import { recheckWithRetry, step, stepId, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import type { EntryContext } from '../../module';
-import { instancesOf } from './host';
+import { instancesOf, peerAddressesOf } from './host';
 import type { Vip } from './schema';
 
 export const answers = scriptFile('lib/modules/entry/keepalived/answers.sh');
@@ -41,8 +41,8 @@ export function verifySingleVipOwner(context: EntryContext, needs: string[]): St
   return [...new Set([...context.vipHolders, ...context.gateways])].flatMap((host) => {
     const instances = sharedBy(host);
     if (instances.length === 0) return [];
-    const questions = instances.map(({ vip, members }) =>
-      ['one_holder', vip.address, ...members.filter((each) => each !== host).map(({ address }) => address)].join(' '),
+    const questions = instances.map((instance) =>
+      ['one_holder', instance.vip.address, ...peerAddressesOf(instance, host)].join(' '),
     );
     const proved = `${scriptFile('lib/modules/entry/keepalived/one-holder.sh')}\nproved() { ${questions.join(' && ')}; }`;
     // After startup, Keepalived waits three advertisement intervals before it claims an address.

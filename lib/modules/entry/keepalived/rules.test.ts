@@ -6,6 +6,7 @@ import type { Plan, PlanHost } from '@/lib/plan/schema';
 import {
   planVipAdvert,
   planVipHost,
+  planVipInterface,
   planVipSubnet,
   planVipTwice,
   planVipVrid,
@@ -401,5 +402,32 @@ describe('plan.vip.advert', () => {
         ],
       },
     ],
+  });
+});
+
+describe('plan.vip.interface', () => {
+  const onInterface = (name: string) => ({
+    plan: ({ entry }: Plan) => void Object.assign(entry.api, { address: '192.0.2.100', interface: name }),
+    facts: () => ({
+      'node-1': sampleFacts('10.0.0.11', ({ addresses }) => {
+        addresses.push({ interface: 'users0', address: '192.0.2.11', prefix: 24, family: 'inet' });
+      }),
+    }),
+  });
+  testRule(planVipInterface, {
+    accepted: ['', 'users0'].map((name) => ({ title: `the interface “${name}”`, ...onInterface(name) })),
+    rejected: ['eth0', 'user0'].map((found) => ({
+      title: `the interface ${found}`,
+      ...onInterface(found),
+      findings: [
+        {
+          severity: 'block' as const,
+          risk: true as const,
+          hosts: ['node-1'],
+          path: 'entry.api.interface',
+          values: { host: 'node-1', address: '192.0.2.100', found, needed: 'users0' },
+        },
+      ],
+    })),
   });
 });

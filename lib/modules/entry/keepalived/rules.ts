@@ -3,9 +3,11 @@ import { fix } from '@/lib/plan/fixes/fix';
 import { contains, formatCidr, networkOf } from '@/lib/plan/network/cidr';
 import { parseIpv4 } from '@/lib/plan/network/ipv4';
 import { labelOf, networksOfHost } from '@/lib/plan/network/node-networks';
+import { findVipLink } from '@/lib/plan/network/vip-link';
 import { gatewaysRunApi } from '@/lib/plan/rainbond/gateways-run-api';
 import { type RuleContext, type RuleFinding, rule } from '@/lib/plan/rule';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { vipsForHost } from '../of-plan';
 import { randomRouterId } from './traits';
 
 /**
@@ -89,8 +91,8 @@ function knownProblem({ facts }: RuleContext, host: PlanHost, vip: number): Prob
 /** True if no candidate host's subnet is known and none shares its first three octets with the VIP. */
 function looksFarAway({ facts }: RuleContext, holders: PlanHost[], vip: number): boolean {
   const guesses = holders.flatMap((host) => {
-    const address = parseIpv4(internalAddressOf(host));
-    return address === null ? [] : [networkOf(address, 24)];
+    const addresses = [host.address, internalAddressOf(host)].flatMap((each) => parseIpv4(each) ?? []);
+    return addresses.map((address) => networkOf(address, 24));
   });
   const unknown = holders.every((host) => networksOfHost(facts, host).length === 0);
   return unknown && guesses.length > 0 && !guesses.some((range) => contains(range, vip));
@@ -121,6 +123,20 @@ export const planVipSubnet = rule('plan.vip.subnet', 'entry', (context) => {
     ];
   });
 });
+
+/** Reports a configured interface that isn't in the VIP's subnet, when another one is. */
+export const planVipInterface = rule('plan.vip.interface', 'entry', ({ plan, facts }) =>
+  plan.hosts.flatMap((host) =>
+    vipsForHost(plan, host).flatMap(({ entry, vip }): RuleFinding[] => {
+      const linkOn = (name: string) =>
+        findVipLink({ ...vip, interface: name }, internalAddressOf(host), facts[host.name]?.addresses);
+      const needed = linkOn('')?.interface;
+      if (!needed || linkOn(vip.interface)) return [];
+      const values = { host: host.name, address: vip.address, found: vip.interface, needed };
+      return [{ severity: 'block', risk: true, hosts: [host.name], path: `entry.${entry}.interface`, values }];
+    }),
+  ),
+);
 
 /** The ID in Keepalived's sample configuration, which many clusters copy. */
 const everyonesDefault = 51;
@@ -168,4 +184,4 @@ export const planVipAdvert = rule('plan.vip.advert', 'entry', ({ plan }) => {
   });
 });
 
-export default [planVipHost, planVipTwice, planVipSubnet, planVipVrid, planVipAdvert];
+export default [planVipHost, planVipTwice, planVipSubnet, planVipInterface, planVipVrid, planVipAdvert];

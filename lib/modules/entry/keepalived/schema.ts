@@ -6,7 +6,7 @@ export const vipSchema = z.object({
   kind: z.literal('keepalived'),
   /** Virtual IP (VIP). Must be an unused IPv4 address in the hosts' network. */
   address: z.string().default(''),
-  /** Network interface for the VIP. If empty, the interface with the host's internal address is used. */
+  /** Network interface for the VIP. If empty, each host uses its interface in the VIP's subnet. */
   interface: z.string().default(''),
   /** VRRP virtual router ID. Must be unique on the layer 2 network (RFC 5798, 5.2.3). */
   virtualRouterId: z.number().int().min(1).max(255),

@@ -8,7 +8,7 @@ import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';
 import type { EntryContext, EntrySteps } from '../../module';
 import { distributionOf } from '../../of-plan';
-import { apiPassword, applicationPassword, hasVipCondition, instancesOf, interfaceOf, keepalived } from './host';
+import { apiPassword, applicationPassword, hasVipCondition, instancesOf, keepalived, linkOf } from './host';
 import { answers, verifySingleVipOwner, verifyVipReachable } from './proofs';
 import type { Vip } from './schema';
 
@@ -19,8 +19,8 @@ import type { Vip } from './schema';
 function holdVip(context: Context, vip: Vip): Step {
   const { first, plan } = context;
   const ca = `${distributionOf(plan).paths.pki}/ca.crt`;
-  const device = quote(interfaceOf(vip, first));
-  const held = `held() { ${hasVipCondition(vip, device)}; }`;
+  const device = linkOf(vip, first).interface;
+  const held = `held() { ${hasVipCondition(vip, quote(device))}; }`;
   const served = `${held}
 # The virtual IP is on this host, or leads to an API server of this cluster, even an unready one.
 served() { held || { [ -f ${ca} ] && curl -s --noproxy '*' -o /dev/null --connect-timeout "$1" -m 15 --cacert ${ca} https://${vip.address}:6443/readyz; }; }`;
@@ -35,7 +35,7 @@ served 3 2>/dev/null || exit 1`,
     act: `${served}
 ${answers}
 mark_owner() { ${markOwner(context.owner, stampPath('hold-vip'))}; }
-${scriptFile('lib/modules/entry/keepalived/hold-vip.act.sh', { vip: vip.address, device: interfaceOf(vip, first), cluster_ca: ca })}`,
+${scriptFile('lib/modules/entry/keepalived/hold-vip.act.sh', { vip: vip.address, device, cluster_ca: ca })}`,
     verify: `${served}
 ${waitFor}
 wait_for 30 '${vip.address} to be assigned to a cluster host' served 15`,

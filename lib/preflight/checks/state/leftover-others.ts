@@ -1,9 +1,9 @@
+import { vipsForHost } from '@/lib/modules/entry/of-plan';
 import { onExistingCluster, serversOf } from '@/lib/modules/of-plan';
 import { bundleVersions } from '@/lib/plan/releases/bundle-versions';
 import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
 import { stampPath } from '@/lib/runbook/step';
 import { type CheckContext, finding, type HostCheck, passed } from '../../check';
-import { vipsForHost } from '../../probes/network/address';
 import { everyHost, runsKubernetes } from '../applies';
 import { valuesAfterPrefix } from '../lines';
 import { configuredKeepalived, hasInstallStarted, owned } from '../ownership';

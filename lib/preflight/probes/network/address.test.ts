@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { evaluateIpCollision, evaluateVipAvailability, sameSubnet } from './address';
+import { sameSubnet } from '@/lib/plan/network/vip-link';
+import { evaluateIpCollision, evaluateVipAvailability } from './address';
 import { healthy, macOf, states } from './testing';
 
 test('ip.collision: passes without an ARP reply and reports another MAC address', () => {

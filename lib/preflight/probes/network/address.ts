@@ -1,15 +1,9 @@
-import { vipsOf } from '@/lib/modules/entry/of-plan';
-import { contains, networkOf } from '@/lib/plan/network/cidr';
-import { parseIpv4 } from '@/lib/plan/network/ipv4';
+import { vipsForHost } from '@/lib/modules/entry/of-plan';
+import { findVipLink } from '@/lib/plan/network/vip-link';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { type CheckValues, finding, notRun, type Outcome, passed } from '../../check';
 import type { NetworkMeasurements } from './measured';
 import { namesOf, type Readings } from './readings';
-
-export function sameSubnet(a: string, b: string, prefix: number): boolean {
-  const [one, other] = [parseIpv4(a), parseIpv4(b)];
-  return one !== null && other !== null && contains(networkOf(one, prefix), other);
-}
 
 /** Returns the interface with the given address, or null. */
 export function findInterfaceByAddress({ addresses }: NetworkMeasurements, address: string): string | null {
@@ -17,19 +11,21 @@ export function findInterfaceByAddress({ addresses }: NetworkMeasurements, addre
 }
 
 /** A VIP and the interface to assign it to. `nic` is null if no interface is in the VIP's subnet. */
-export type PlannedVip = { entry: 'api' | 'application'; address: string; vrid: number; nic: string | null };
-
-/** The VIPs that a host can hold: the API VIP on control planes, the application VIP on gateways. */
-export const vipsForHost = (plan: Plan, host: PlanHost) =>
-  vipsOf(plan).filter(({ entry }) => host.roles.includes(entry === 'api' ? 'control-plane' : 'gateway'));
+export type PlannedVip = {
+  entry: 'api' | 'application';
+  address: string;
+  vrid: number;
+  nic: string | null;
+  /** The host's own address for VRRP. */
+  source: string;
+};
 
 export function plannedVips(plan: Plan, host: PlanHost, measured: NetworkMeasurements): PlannedVip[] {
+  const addresses = measured.addresses.map((each) => ({ ...each, interface: each.nic }));
   return vipsForHost(plan, host).map(({ entry, vip }) => {
-    const wanted = vip.interface || findInterfaceByAddress(measured, internalAddressOf(host));
-    const on = measured.addresses.some(
-      (one) => one.nic === wanted && one.address !== vip.address && sameSubnet(one.address, vip.address, one.prefix),
-    );
-    return { entry, address: vip.address, vrid: vip.virtualRouterId, nic: on ? wanted : null };
+    const link = findVipLink(vip, internalAddressOf(host), addresses);
+    const source = link?.address ?? internalAddressOf(host);
+    return { entry, address: vip.address, vrid: vip.virtualRouterId, nic: link?.interface ?? null, source };
   });
 }
 

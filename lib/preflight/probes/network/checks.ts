@@ -1,11 +1,12 @@
+import { type Vip, vipsForHost } from '@/lib/modules/entry/of-plan';
 import { installsNetwork } from '@/lib/modules/of-plan';
 import { isNode } from '@/lib/plan/network/host-ports';
 import { podTransportOf } from '@/lib/plan/network/pod-transport';
+import { findVipLink } from '@/lib/plan/network/vip-link';
 import { setPodTransport } from '@/lib/plan/rules/pod-transport';
 import { internalAddressOf, type PlanHost } from '@/lib/plan/schema';
 import { quote } from '@/lib/text/quote';
 import type { CheckContext, ProbeCheck } from '../../check';
-import { vipsForHost } from './address';
 import { portsBetween, requiredInboundPorts } from './pairs';
 
 const severalHosts = ({ plan }: CheckContext): boolean => plan.hosts.length > 1;
@@ -106,13 +107,16 @@ export const collisionCheck: ProbeCheck = {
   byHand: (_context, host) => `arping -D -c 3 -I eth0 ${quote(internalAddressOf(host))}`,
 };
 
+const deviceOf = (vip: Vip, host: PlanHost, facts: CheckContext['facts']): string =>
+  quote(vip.interface || findVipLink(vip, internalAddressOf(host), facts[host.name]?.addresses)?.interface || 'eth0');
+
 export const vipFreeCheck: ProbeCheck = {
   ...ofVip,
   id: 'vip.free',
   source: 'RFC 5227, 2.1.1; Assisted Installer api-vips-valid',
-  byHand: ({ plan }, host) =>
+  byHand: ({ plan, facts }, host) =>
     vipsForHost(plan, host)
-      .map(({ vip }) => `arping -D -c 3 -I ${quote(vip.interface || 'eth0')} ${quote(vip.address)}`)
+      .map(({ vip }) => `arping -D -c 3 -I ${deviceOf(vip, host, facts)} ${quote(vip.address)}`)
       .join('\n'),
 };
 
@@ -126,8 +130,17 @@ export const vrrpCheck: ProbeCheck = {
         (other) => other.name !== host.name && vipsForHost(plan, other).some((each) => each.entry === entry),
       ),
     ),
-  byHand: (context, host) =>
-    `# on the other host: socat -u IP4-RECV:112 -\necho hello | socat -u - IP4-SENDTO:${peerOf(context, host)}:112`,
+  byHand: ({ plan, facts }, host) => {
+    const commands = vipsForHost(plan, host).flatMap(({ vip }) => {
+      const peer = plan.hosts.find(
+        (other) => other.name !== host.name && vipsForHost(plan, other).some((each) => each.vip === vip),
+      );
+      if (!peer) return [];
+      const link = findVipLink(vip, internalAddressOf(peer), facts[peer.name]?.addresses);
+      return [`echo hello | socat -u - IP4-SENDTO:${quote(link?.address ?? internalAddressOf(peer))}:112`];
+    });
+    return ['# on the other host: socat -u IP4-RECV:112 -', ...new Set(commands)].join('\n');
+  },
 };
 
 export const deliveryCheck: ProbeCheck = {
@@ -135,11 +148,11 @@ export const deliveryCheck: ProbeCheck = {
   id: 'vip.delivery',
   source: 'easzlab/kubeasz #486',
   appliesTo: (context, host) => severalHosts(context) && carriesVip(context, host),
-  byHand: ({ plan }, host) =>
+  byHand: ({ plan, facts }, host) =>
     vipsForHost(plan, host)
       .map(
         ({ vip }) =>
-          `# ping it from another host within the minute\nip address add ${quote(`${vip.address}/32`)} dev ${quote(vip.interface || 'eth0')} valid_lft 60 preferred_lft 60`,
+          `# ping it from another host within the minute\nip address add ${quote(`${vip.address}/32`)} dev ${deviceOf(vip, host, facts)} valid_lft 60 preferred_lft 60`,
       )
       .join('\n'),
 };
@@ -148,11 +161,10 @@ export const vridCheck: ProbeCheck = {
   ...ofVip,
   id: 'vip.vrid',
   source: 'RFC 5798, 5.2.3; openshift/installer #2966',
-  byHand: ({ plan }, host) =>
+  byHand: ({ plan, facts }, host) =>
     vipsForHost(plan, host)
       .map(
-        ({ vip }) =>
-          `timeout 4 tcpdump -ni ${quote(vip.interface || 'eth0')} vrrp and 'ip[21] = ${vip.virtualRouterId}'`,
+        ({ vip }) => `timeout 4 tcpdump -ni ${deviceOf(vip, host, facts)} vrrp and 'ip[21] = ${vip.virtualRouterId}'`,
       )
       .join('\n'),
 };

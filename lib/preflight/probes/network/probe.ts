@@ -38,7 +38,7 @@ import { evaluatePortReachability } from './port-pair';
 import { type Readings, reached, sampledPeerIndexes } from './readings';
 import { evaluatePeerClockSkew, maxClockSampleRttMs } from './skew';
 import { getProbeParticipants, type ProbeParticipant } from './station';
-import { evaluateVrrpConnectivity, probeVipDelivery, vrrpPairs } from './virtual-ips';
+import { evaluateVrrpConnectivity, probeVipDelivery, vrrpAddresses, vrrpPairs } from './virtual-ips';
 import { evaluateVridConflict, listenSeconds } from './vrrp';
 
 const readySeconds = 10;
@@ -200,9 +200,10 @@ async function measure(
     ...questions(session, matrix, station),
     ...pairs.flatMap(([from, to]) => {
       const peer = listening.find(({ index }) => index === to);
-      return from === station.index && peer ? [`ask-vrrp ${to} ${internalAddressOf(peer.host)}`] : [];
+      return from === station.index && peer ? [`ask-vrrp ${to} ${vrrpAddresses(plan, station, peer)[0]}`] : [];
     }),
   ]);
+  await probeSecondVrrpNetwork(session, asked);
   const own = await installedHosts(session, stations);
   const here = new Set(session.hosts.map(({ name }) => name));
   const readings: Readings = {
@@ -255,6 +256,24 @@ async function measure(
   tell([[vridCheck, evaluateVridConflict]], () => true);
 }
 
+/** Tests pairs whose VIPs are on two networks again on the second, if VRRP passed on the first. */
+async function probeSecondVrrpNetwork(session: ProbeSession, stations: ProbeParticipant[]): Promise<void> {
+  const { plan } = session.context;
+  const tests = stations.flatMap((from) =>
+    stations.flatMap((to) => {
+      const address = from.measured.vrrp.get(to.index) && vrrpAddresses(plan, from, to)[1];
+      return address ? [{ from, to, address }] : [];
+    }),
+  );
+  for (const { from, to } of tests) from.measured.vrrp.delete(to.index);
+  await round(session, stations, 6, (station) =>
+    tests.filter(({ to }) => to === station).map(({ from }) => `forget-vrrp ${from.index}`),
+  );
+  await round(session, stations, 10, (station) =>
+    tests.filter(({ from }) => from === station).map(({ to, address }) => `ask-vrrp ${to.index} ${address}`),
+  );
+}
+
 /**
  * Suppresses findings caused by a host firewall that the install will configure. A broken link can be caused by the
  * firewall at either end.
@@ -280,8 +299,8 @@ async function installedHosts(
   const vips = vipsOf(context.plan).map(({ vip }) => vip.address);
   const speakers = new Set(stations.flatMap(({ measured }) => measured.adverts.map(({ source }) => source)));
   const matters = stations.filter(
-    ({ host, measured }) =>
-      speakers.has(internalAddressOf(host)) ||
+    ({ measured }) =>
+      measured.addresses.some(({ address }) => speakers.has(address)) ||
       vips.some((vip) => findInterfaceByAddress(measured, vip)) ||
       [...measured.bound].some(([port, state]) => (port.startsWith('udp/') || port === 'tcp/2380') && state !== 'ok'),
   );

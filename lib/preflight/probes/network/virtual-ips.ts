@@ -1,8 +1,8 @@
-import { vipsOf } from '@/lib/modules/entry/of-plan';
+import { vipsForHost, vipsOf } from '@/lib/modules/entry/of-plan';
 import { internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { type CheckContext, finding, notRun, type Outcome, passed } from '../../check';
 import { behindFirewall, firewallOpensOnInstall } from '../behind-firewall';
-import { findInterfaceByAddress, mostSevereOutcome, plannedVips, vipsForHost } from './address';
+import { findInterfaceByAddress, mostSevereOutcome, plannedVips } from './address';
 import { hostAt, namesOf, type Readings, reached } from './readings';
 import type { ProbeParticipant } from './station';
 
@@ -21,6 +21,13 @@ export function vrrpPairs(plan: Plan): [number, number][] {
     );
   });
   return [...new Map(pairs.map((pair) => [pair.toSorted().join(), pair])).values()];
+}
+
+/** The receiver's addresses for the VIPs that both hosts can hold: one for each network. */
+export function vrrpAddresses(plan: Plan, from: ProbeParticipant, to: ProbeParticipant): string[] {
+  const entries = vipsForHost(plan, from.host).map(({ entry }) => entry);
+  const shared = plannedVips(plan, to.host, to.measured).filter(({ entry }) => entries.includes(entry));
+  return [...new Set(shared.map(({ source }) => source))];
 }
 
 /** Checks that IP protocol 112 passes between VIP holders. Reports the result on both hosts. */

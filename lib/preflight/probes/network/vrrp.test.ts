@@ -52,3 +52,10 @@ test('vip.vrid: detects a foreign router alongside this plan’s own', () => {
     values: { source: '10.0.0.9', by: 'other' },
   });
 });
+
+test('vip.vrid: recognises this plan’s Keepalived by its address on a second network', () => {
+  const readings = { ...healthy(plan), own: new Set([1]) };
+  readings.measured[1]?.addresses.push({ nic: 'eth1', address: '192.0.2.12', prefix: 24 });
+  readings.measured[0]?.adverts.push({ nic: 'eth0', source: '192.0.2.12', hex: version3 });
+  expect(evaluateVridConflict(readings)[0]).toMatchObject({ state: 'passed', values: { by: 'plan', owner: 'node-2' } });
+});

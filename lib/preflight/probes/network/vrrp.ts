@@ -23,11 +23,16 @@ export function parseAdvert(hex: string): Advert | null {
   return { version, vrid, priority, addresses };
 }
 
+/** The index of the plan host that has the address, or -1. */
+const senderOf = ({ plan, measured }: Readings, source: string): number =>
+  plan.hosts.findIndex(
+    (host, index) =>
+      internalAddressOf(host) === source || measured[index]?.addresses.some(({ address }) => address === source),
+  );
+
 /** Whether an advertisement is from this plan's Keepalived: sent by an installed host, with only the plan's VIP. */
-const fromInstall = ({ plan, own }: Readings, advert: Advert & { source: string }, vip: string): boolean =>
-  plan.hosts.some((host, index) => own.has(index) && internalAddressOf(host) === advert.source) &&
-  advert.addresses.length === 1 &&
-  advert.addresses[0] === vip;
+const fromInstall = (readings: Readings, advert: Advert & { source: string }, vip: string): boolean =>
+  readings.own.has(senderOf(readings, advert.source)) && advert.addresses.length === 1 && advert.addresses[0] === vip;
 
 /** Detects another machine that advertises the VIP's virtual router ID. */
 export function evaluateVridConflict(readings: Readings): Outcome[] {
@@ -45,7 +50,7 @@ export function evaluateVridConflict(readings: Readings): Outcome[] {
         const foreign = group.find((advert) => !fromInstall(readings, advert, address));
         const same = foreign ?? group[0];
         if (same) {
-          const owner = readings.plan.hosts.find((one) => internalAddressOf(one) === same.source)?.name ?? '';
+          const owner = readings.plan.hosts[senderOf(readings, same.source)]?.name ?? '';
           const { source, priority, version } = same;
           const values = {
             ...{ vrid, source, owner, owned: owner ? 'yes' : 'no', by: foreign ? 'other' : 'plan' },

@@ -1121,6 +1121,7 @@ orders = {
     'vrrp': await_vrrp,
     'answer-vrrp': answer_vrrp,
     'ask-vrrp': ask_vrrp,
+    'forget-vrrp': lambda peer: vrrp.at_card.discard(int(peer)),
     'vrrp-at-card': lambda: tell('vrrp-at-card', *vrrp.at_card),
     'hold': hold,
     'release': release,
