@@ -8,8 +8,10 @@ import { reportHtml } from '@/lib/preflight/report-html';
 import type { Report } from '@/lib/preflight/result';
 import { runPreflight } from '@/lib/preflight/session';
 import { type Command, type CommandContext, exitCodes, type OptionValues, reasonOf, UnreadableError } from '../command';
+import { type FindingWithPosition, findingLines, withSourcePositions } from '../findings';
 import { KnownKeys, readKnownHosts } from '../preflight/known-keys';
 import { readLogins, serviceSecrets, targetFor, withoutLogin } from '../preflight/logins';
+import { planFindings } from '../preflight/plan-findings';
 import { Progress } from '../preflight/progress';
 import { reportLines, type Verdict, verdictOf } from '../preflight/report-lines';
 import { readPlan, withBundle } from '../read-files';
@@ -38,7 +40,7 @@ const command: Command = {
   },
   async run(context, [file = ''], options) {
     const { translate } = context;
-    const { plan: own } = await readPlan(context, file);
+    const { plan: own, placeOf } = await readPlan(context, file);
     const asked = withUser(own, options.user);
     const { plan, bundle } =
       typeof options.bundle === 'string'
@@ -77,10 +79,13 @@ const command: Command = {
     });
     progress.clear();
 
-    if (typeof options.html === 'string') await writeHtml(context, plan, report, options.html);
-    const verdict = verdictOf(context, plan, report);
-    if (options.json) context.print(JSON.stringify(report, null, 2));
-    else for (const line of reportLines(context, about, report)) context.print(line);
+    const findings = withSourcePositions(context, planFindings(about, report, only), placeOf);
+    if (typeof options.html === 'string') await writeHtml(context, plan, report, findings, options.html);
+    const verdict = verdictOf(context, plan, report, findings);
+    if (options.json) context.print(JSON.stringify({ ...report, findings, facts: about.facts }, null, 2));
+    else
+      for (const line of [...reportLines(context, about, report), ...findingLines(context, file, findings)])
+        context.print(line);
     const say = options.json ? context.tell : context.print;
     for (const line of verdictLines(context, plan, report, verdict)) say(line);
     return verdict.block > 0 || verdict.unproved.length > 0 ? exitCodes.blocked : exitCodes.done;
@@ -132,9 +137,21 @@ function deadlineOf(context: CommandContext, value: OptionValues[string]): numbe
   );
 }
 
-async function writeHtml(context: CommandContext, plan: Plan, report: Report, file: string): Promise<void> {
+async function writeHtml(
+  context: CommandContext,
+  plan: Plan,
+  report: Report,
+  findings: FindingWithPosition[],
+  file: string,
+): Promise<void> {
   const { language, translate, hasText } = context;
-  const html = reportHtml(plan, report, language, (key, values) => (hasText(key) ? translate(key, values) : null));
+  const html = reportHtml(
+    plan,
+    report,
+    language,
+    (key, values) => (hasText(key) ? translate(key, values) : null),
+    findings,
+  );
   await writeFile(context.resolve(file), html).catch((error: unknown) => {
     throw new UnreadableError(translate('cli.noFolder', { path: file, reason: reasonOf(error) }));
   });

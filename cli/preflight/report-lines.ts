@@ -1,4 +1,6 @@
 import { failureLines } from '@/lib/artifacts/resolve/failure-texts';
+import { isAccepted } from '@/lib/plan/accepting';
+import type { Finding } from '@/lib/plan/finding';
 import type { Plan } from '@/lib/plan/schema';
 import { acceptanceOfResult, withAcceptedRisks } from '@/lib/preflight/accepted-warnings';
 import { checkOf } from '@/lib/preflight/catalogue';
@@ -48,10 +50,11 @@ function saidOf(context: CommandContext, plan: Plan, report: Report): Said[] {
   });
 }
 
-/** Totals of a report. */
-export function verdictOf(context: CommandContext, plan: Plan, report: Report): Verdict {
+/** Totals of a report and of the plan's findings. */
+export function verdictOf(context: CommandContext, plan: Plan, report: Report, findings: Finding[] = []): Verdict {
   const all = saidOf(context, plan, report);
-  const count = (kind: Kind) => all.filter((each) => each.kind === kind).length;
+  const ofPlan = findings.map((each) => ({ kind: isAccepted(plan, each) ? 'kept' : each.severity }));
+  const count = (kind: Kind) => [...all, ...ofPlan].filter((each) => each.kind === kind).length;
   const open = all.filter(({ kind, check }) => kind === 'not-run' && canBlock(check.id));
   return {
     passed: report.results.filter(({ state }) => state === 'passed').length,

@@ -1,4 +1,5 @@
 import { failureLines } from '@/lib/artifacts/resolve/failure-texts';
+import type { Finding } from '@/lib/plan/finding';
 import type { Plan } from '@/lib/plan/schema';
 import { reportFonts } from '@/lib/text/report-fonts';
 import { acceptanceOfResult, withAcceptedRisks } from './accepted-warnings';
@@ -23,7 +24,13 @@ section{break-inside:avoid;margin:0 0 18px}dl{display:grid;grid-template-columns
  * Renders a self-contained page, without scripts, images or links, to print, email or attach to a change request. Lists
  * blocking findings, warnings (with who accepted them and why), skipped checks with reasons, notes, and passed checks.
  */
-export function reportHtml(plan: Plan, stored: Report, language: string, translate: TextOf): string {
+export function reportHtml(
+  plan: Plan,
+  stored: Report,
+  language: string,
+  translate: TextOf,
+  planFindings: readonly (Finding & { title: string; detail: string })[] = [],
+): string {
   const report = withAcceptedRisks(plan, stored);
   const t = (key: string, values?: Record<string, string | number>) =>
     escaped(translate(`preflight.${key}`, values) ?? key);
@@ -39,7 +46,8 @@ export function reportHtml(plan: Plan, stored: Report, language: string, transla
     const lines = lacking ? failureLines(always(translate), lacking) : [];
     return [foundText(translate, check, result), ...lines].map(escaped).join('<br>');
   };
-  const count = (state: string) => all.filter((each) => each.state === state).length;
+  const ofPlan = (state: string) => planFindings.filter(({ severity }) => severity === state);
+  const count = (state: string) => all.filter((each) => each.state === state).length + ofPlan(state).length;
 
   const kept = (result: Result): string => {
     const record = acceptanceOfResult(plan, result);
@@ -67,6 +75,10 @@ export function reportHtml(plan: Plan, stored: Report, language: string, transla
 <dl><dt>${t('detail.source')}</dt><dd><code>${escaped(first.check.source)}</code></dd><dt>${t('detail.byHand')}</dt><dd><code>${escaped(command).replaceAll('\n', '<br>')}</code></dd></dl></section>`,
       ];
     });
+    for (const { id, title, detail } of ofPlan(state))
+      sections.push(
+        `<section><h3 class="${state}">${escaped(title)} <code class="m">${escaped(id)}</code></h3><p>${escaped(detail)}</p></section>`,
+      );
     if (sections.length === 0) return '';
     return `<h2 class="${state}">${t(`square.${state}`)} (${count(state)})</h2>${sections.join('\n')}`;
   };
