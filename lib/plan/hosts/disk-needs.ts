@@ -179,3 +179,7 @@ export function diskSensitiveWorkload({ roles }: PlanHost): { use: 'etcd' | 'bui
   if (roles.includes('etcd')) return { use: 'etcd', path: '/var/lib/etcd' };
   return roles.includes('build') ? { use: 'build', path: '/var/lib/containerd' } : null;
 }
+
+/** Hypervisors report most disks as rotational, whatever storage is behind them. */
+export const isVirtualDisk = ({ name, model }: { name: string; model: string }): boolean =>
+  /^x?vd[a-z]+$/.test(name) || /^Virtual[ _][Dd]isk|^(QEMU|VBOX|VMware|PersistentDisk|BlockVolume)/.test(model);

@@ -51,7 +51,7 @@ export const planDiskUsed = hostRule('plan.disk.used', (facts, host, { plan }) =
  */
 export const planDiskRotational = hostRule('plan.disk.rotational', ({ disks }, host) => {
   const waiting = diskSensitiveWorkload(host);
-  if (!waiting || disks.length === 0 || !disks.every(({ rotational }) => rotational === true)) return [];
+  if (!waiting || disks.length === 0 || !disks.every((disk) => disk.rotational && !isVirtualDisk(disk))) return [];
   return [{ severity: 'warn', values: { use: waiting.use, found: disks.map(({ name }) => name).join(', ') } }];
 });
 

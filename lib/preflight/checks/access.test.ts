@@ -167,3 +167,22 @@ test('the script reports the lock file’s age', () => {
   expect(judged(run())).toMatchObject({ state: 'passed' });
   rmSync(folder, { recursive: true });
 });
+
+test('manual commands test each hop from the machine before it', () => {
+  const hops = [2223, 22].map((port, at) => ({ address: `192.0.2.${at + 1}`, port, user: 'ops', credential: '' }));
+  const commands = (check: string, via: typeof hops) =>
+    accessChecks
+      .find(({ id }) => id === check)
+      ?.byHand(context, { ...host, address: '192.0.2.9', ssh: { ...host.ssh, port: 2222, via } })
+      .split(' &&\n');
+  expect(commands('ssh.reach', [])).toEqual(['nc -vz 192.0.2.9 2222']);
+  expect(commands('ssh.reach', hops)).toEqual([
+    'nc -vz 192.0.2.1 2223',
+    "ssh -p 2223 ops@192.0.2.1 'nc -vz 192.0.2.2 22'",
+    "ssh -J ops@192.0.2.1:2223 -p 22 ops@192.0.2.2 'nc -vz 192.0.2.9 2222'",
+  ]);
+  expect(commands('ssh.hostkey', hops.slice(0, 1))).toEqual([
+    'ssh-keyscan -p 2223 192.0.2.1 | ssh-keygen -lf -',
+    "ssh -p 2223 ops@192.0.2.1 'ssh-keyscan -p 2222 192.0.2.9 | ssh-keygen -lf -'",
+  ]);
+});

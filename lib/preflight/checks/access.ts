@@ -31,20 +31,36 @@ const access = (
   byHand: (_context, host) => byHand(host),
 });
 
+type Hop = { address: string; port: number; user: string };
+
 /** The host's jump hosts. */
-function hopsTo({ ssh }: PlanHost): { address: string; port: number; user: string }[] {
+function hopsTo({ ssh }: PlanHost): Hop[] {
   const { via, bastion } = ssh as {
-    via?: { address: string; port: number; user: string }[];
-    bastion?: { address: string; port: number; user: string };
+    via?: Hop[];
+    bastion?: Hop;
   };
   return via ?? (bastion ? [bastion] : []);
 }
 
 /** The ssh command equivalent to Slipway's connection. */
-function sshTo(host: PlanHost, options = ''): string {
-  const jumps = hopsTo(host).map(({ user, address, port }) => `${user}@${address}:${port}`);
+const sshTo = (host: PlanHost, options = ''): string => sshThrough(hopsTo(host), lastHop(host), options);
+
+const lastHop = ({ address, ssh: { port, user } }: PlanHost): Hop => ({ address, port, user });
+
+function sshThrough(via: Hop[], target: Hop, options = ''): string {
+  const jumps = via.map(({ user, address, port }) => `${user}@${address}:${port}`);
   const jump = jumps.length > 0 ? `-J ${quote(jumps.join(','))} ` : '';
-  return `ssh ${options}${jump}-p ${host.ssh.port} ${quote(`${host.ssh.user}@${host.address}`)}`;
+  return `ssh ${options}${jump}-p ${target.port} ${quote(`${target.user}@${target.address}`)}`;
+}
+
+/** Runs a command for each hop from the machine before it, and stops at the first that fails. */
+function forEachHop(host: PlanHost, commandFor: (hop: Hop) => string): string {
+  return [...hopsTo(host), lastHop(host)]
+    .map((hop, at, hops) => {
+      const from = hops[at - 1];
+      return from ? `${sshThrough(hops.slice(0, at - 1), from)} ${quote(commandFor(hop))}` : commandFor(hop);
+    })
+    .join(' &&\n');
 }
 
 /** Access checks in connection order. A failure skips all later checks. */
@@ -55,15 +71,11 @@ const chain = [
     (host) => sshTo(host, '-v '),
     (_context, host) => hopsTo(host).length > 0,
   ),
-  access(
-    'ssh.reach',
-    'RFC 4253, 4.2: the SSH server sends an identification string',
-    (host) => `nc -vz ${quote(host.address)} ${host.ssh.port}`,
+  access('ssh.reach', 'RFC 4253, 4.2: the SSH server sends an identification string', (host) =>
+    forEachHop(host, ({ address, port }) => `nc -vz ${quote(address)} ${port}`),
   ),
-  access(
-    'ssh.hostkey',
-    'RFC 4251, 4.1: the host key must match the pinned key',
-    (host) => `ssh-keyscan -p ${host.ssh.port} ${quote(host.address)} | ssh-keygen -lf -`,
+  access('ssh.hostkey', 'RFC 4251, 4.1: the host key must match the pinned key', (host) =>
+    forEachHop(host, ({ address, port }) => `ssh-keyscan -p ${port} ${quote(address)} | ssh-keygen -lf -`),
   ),
   access('ssh.auth', 'RFC 4252: one authentication method, attempted once', (host) => `${sshTo(host, '-v ')} true`),
   access('host.shell', 'every step requires bash ≥ 4.2', (host) => `${sshTo(host)} bash --version`),

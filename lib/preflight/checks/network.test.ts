@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
+import { strictTranslator } from '@/lib/plan/testing/texts';
+import english from '@/messages/en/checks-network.json';
 import type { HostCheck, Reading } from '../check';
 import { networkChecks, parseListeners } from './network';
 
@@ -154,4 +156,21 @@ test('uses the innermost systemd unit in the cgroup path', () => {
   const line = 'tcp LISTEN 0 1 *:80 *:* users:(("a",pid=3,fd=1))\n';
   expect(parseListeners(`${line}unit 3 0::/system.slice/docker.service/x`)[0]?.unit).toBe('docker.service');
   expect(parseListeners(`${line}unit 3 0::/`)[0]?.unit).toBe('');
+});
+
+const onPort80 = (unit: string) =>
+  `tcp LISTEN 0 511 0.0.0.0:80 0.0.0.0:* users:(("web",pid=7,fd=3))\nunit 7 0::/system.slice/${unit}\nend\n`;
+
+test.each([
+  ['a running web server', onPort80('nginx.service'), 'block', 'nginx.service'],
+  ['a stopped web server that starts at boot', 'stopped httpd.service\nend\n', 'warn', 'httpd.service'],
+  ['one of each', `stopped httpd.service\n${onPort80('caddy.service')}`, 'block', 'caddy.service'],
+  ['a login session', onPort80('session-3.scope'), 'block', undefined],
+  ['an SSH tunnel', onPort80('ssh.service'), 'block', undefined],
+])('port.local.free: names the unit to disable, if any, for %s', (_title, stdout, severity, unit) => {
+  const outcome = judged('port.local.free', stdout, samplePlan(withRainbond));
+  expect(outcome).toMatchObject({ severity });
+  const advice = strictTranslator('en', english)('port.local.free.needed', outcome.values);
+  expect(/systemctl disable --now (\S+),/.exec(advice)?.[1]).toBe(unit);
+  expect(judged('port.local.free', stdout).state).toBe('passed');
 });

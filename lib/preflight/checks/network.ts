@@ -1,3 +1,4 @@
+import { secondaryVrrpAddresses } from '@/lib/modules/entry/of-plan';
 import { onExistingCluster, rainbondOf } from '@/lib/modules/of-plan';
 import { networkOf, overlaps } from '@/lib/plan/network/cidr';
 import { type HostPort, isNode, nodePorts, portsOf } from '@/lib/plan/network/host-ports';
@@ -61,12 +62,16 @@ const nicStatic: HostCheck = {
   appliesTo: everyHost,
   byHand: () => `${byHandAddresses} dynamic`,
   script: () => addressScript,
-  judge: (reading, _context, host) => {
+  judge: (reading, { plan, facts }, host) => {
     const address = internalAddressOf(host);
-    const line = reading.stdout.split('\n').find((each) => parseAddresses(each)[0]?.address === address);
-    if (!line) return notRun('depends', { check: 'nic.ip' });
-    return /\sdynamic\s|\bvalid_lft \d/.test(line)
-      ? finding('warn', { address, leased: 'yes' }, line)
+    const lineOf = (wanted: string) =>
+      reading.stdout.split('\n').find((each) => parseAddresses(each)[0]?.address === wanted) ?? '';
+    if (!lineOf(address)) return notRun('depends', { check: 'nic.ip' });
+    const leased = [address, ...secondaryVrrpAddresses(plan, host, facts)].find((each) =>
+      /\sdynamic\s|\bvalid_lft \d/.test(lineOf(each)),
+    );
+    return leased
+      ? finding('warn', { address: leased, leased: 'yes' }, lineOf(leased))
       : passed({ address, leased: 'no' });
   },
 };
@@ -211,6 +216,12 @@ const localFree: HostCheck = {
   judge: (reading, context, host) => judgeListeners(reading, context, host),
 };
 
+/** `shared` units run more than the listener, so the finding must not advise disabling them. */
+function unitKindOf(unit: string): 'yes' | 'shared' | 'no' {
+  if (unit === '') return 'no';
+  return /\.scope$|^(sshd?|user|docker|containerd|crond?|rc-local|supervisord?)[.@]/.test(unit) ? 'shared' : 'yes';
+}
+
 function judgeListeners(reading: Reading, context: CheckContext, host: PlanHost) {
   if (!/^end$/m.test(reading.stdout)) return unreadable(reading);
   const listeners = parseListeners(reading.stdout).filter(({ process }) => process !== ours);
@@ -234,6 +245,16 @@ function judgeListeners(reading: Reading, context: CheckContext, host: PlanHost)
   const all = [...others(taken), ...others(inRange)];
   const [first] = all;
   const values = { needed: ports.length, taken: all.length, own: taken.length - others(taken).length };
+  const stopped = ports.some(({ port }) => port === 80) && /^stopped (\S+)$/m.exec(reading.stdout)?.[1];
+  if (stopped && others(taken).length === 0)
+    return finding('warn', {
+      ...values,
+      listener: '80/tcp',
+      process: '',
+      unit: stopped,
+      inUnit: 'stopped',
+      use: 'gateway',
+    });
   if (!first) return passed({ ...values, listener: '', process: '', unit: '', inUnit: 'no', use: '' });
   const { port, protocol, process, unit, use } = first;
   const listener = `${port}/${protocol}`;
@@ -241,7 +262,7 @@ function judgeListeners(reading: Reading, context: CheckContext, host: PlanHost)
   // other port.
   return finding(
     others(taken).length > 0 ? 'block' : 'warn',
-    { ...values, listener, process: process || 'kernel', unit, inUnit: unit ? 'yes' : 'no', use },
+    { ...values, listener, process: process || 'kernel', unit, inUnit: unitKindOf(unit), use },
     all
       .map((one) => `${one.address}:${one.port}/${one.protocol} ${one.process || 'kernel'} ${one.unit}`.trim())
       .join('\n'),

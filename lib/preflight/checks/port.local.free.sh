@@ -16,4 +16,9 @@ for pid in "${!pids[@]}"; do
   done < "/proc/$pid/cgroup"; } 2> /dev/null
   printf 'unit %s %s\n' "$pid" "$own"
 done
+# A web server that was only stopped listens on port 80 again after a reboot.
+for server in {nginx,openresty,tengine,apache2,httpd,caddy,lighttpd}.service; do
+  [ -e "/etc/systemd/system/multi-user.target.wants/$server" ] || continue
+  if systemctl is-enabled --quiet "$server" && ! systemctl is-active --quiet "$server"; then echo "stopped $server"; fi
+done
 echo end

@@ -12,12 +12,11 @@ import { rotational } from './disk-rotational';
 describe.runIf(labTestsEnabled)('a lab host', { timeout: 60_000 }, () => {
   afterAll(closeLab);
 
-  test('disk.rotational: warns only if the disk for /var/lib is rotational (faked reading)', async () => {
+  test('disk.rotational: reads the flag of the disk for /var/lib (faked reading)', async () => {
     const disk = (await labSh('lsblk -ndo NAME | grep -v zram | head -n 1')).trim();
     const queue = (await labSh(`readlink -f /sys/class/block/${disk}/queue/rotational`)).trim();
     expect(await withCondition(fakeFile(queue, '1'), () => outcomeOnLab(rotational))).toMatchObject({
-      severity: 'warn',
-      values: { device: disk, use: 'etcd' },
+      values: { device: disk, use: 'etcd', turns: expect.stringMatching(/^(yes|virtual)$/) },
     });
     expect(await withCondition(fakeFile(queue, '0'), () => outcomeOnLab(rotational))).toMatchObject({
       state: 'passed',

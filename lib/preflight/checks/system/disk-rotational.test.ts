@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { samplePlan } from '@/lib/plan/samples';
+import { sampleFactsOf, samplePlan } from '@/lib/plan/samples';
 import { contextOf, evaluateHostCheck, testUnreadable } from '../testing';
 import { rotational } from './disk-rotational';
 
@@ -24,6 +24,18 @@ test('disk.rotational: applies to etcd and build hosts', () => {
   if (!host) throw new Error('the plan has no host');
   const applies = (...roles: typeof host.roles) => rotational.appliesTo(contextOf({ plan }), { ...host, roles });
   expect([applies('worker'), applies('worker', 'etcd'), applies('build')]).toEqual([false, true, true]);
+});
+
+test.each([
+  ['vda', 'vda', '', 'passed'],
+  ['sda', 'sda', 'Virtual disk', 'passed'],
+  ['dm-0', 'sda', 'QEMU HARDDISK', 'passed'],
+  ['dm-0', 'sda', 'ST4000NM0035', 'finding'],
+])('disk.rotational: trusts the flag of physical disks only: %s on %s %s', (device, name, model, state) => {
+  const facts = sampleFactsOf(samplePlan(), (each) => {
+    each.disks = [{ name, model, sizeBytes: 1, rotational: true }];
+  });
+  expect(evaluateHostCheck(rotational, `rotational 1 ${device}\n`, contextOf({ facts })).state).toBe(state);
 });
 
 testUnreadable(rotational);

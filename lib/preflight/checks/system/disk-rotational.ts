@@ -1,4 +1,5 @@
-import { diskSensitiveWorkload } from '@/lib/plan/hosts/disk-needs';
+import type { HostFacts } from '@/lib/plan/facts';
+import { diskSensitiveWorkload, isVirtualDisk } from '@/lib/plan/hosts/disk-needs';
 import type { PlanHost } from '@/lib/plan/schema';
 import { quote } from '@/lib/text/quote';
 import { finding, notRun, passed, unreadable } from '../../check';
@@ -7,6 +8,13 @@ import { plannedFilesystemFor, resolveHostDataPath } from './data-place';
 import { hostCheck } from './host-check';
 
 const pathOf = (host: PlanHost) => diskSensitiveWorkload(host)?.path ?? '/var/lib';
+
+/** An LVM or RAID device isn't among the disks, and inherits the flag from any of the rotational ones. */
+function isVirtual(device: string, disks: HostFacts['disks'] = []): boolean {
+  const own = disks.find(({ name }) => name === device);
+  const below = own ? [own] : disks.filter((disk) => disk.rotational);
+  return isVirtualDisk({ name: device, model: '' }) || (below.length > 0 && below.every(isVirtualDisk));
+}
 
 export const rotational = hostCheck({
   id: 'disk.rotational',
@@ -20,10 +28,11 @@ export const rotational = hostCheck({
     if (name) return `echo rotational "$(cat ${quote(`/sys/block/${name}/queue/rotational`)})" ${quote(name)}`;
     return checkScript('system/disk.rotational.sh', { folder: resolveHostDataPath(context, host, pathOf(host)) });
   },
-  judge: (reading, _context, host) => {
+  judge: (reading, { facts }, host) => {
     const [, turns, device = ''] = /^rotational ([01]) (\S+)$/m.exec(reading.stdout) ?? [];
     const values = { device, ...diskSensitiveWorkload(host), turns: turns === '1' ? 'yes' : 'no' };
     if (turns === '0') return passed(values);
+    if (turns === '1' && isVirtual(device, facts[host.name]?.disks)) return passed({ ...values, turns: 'virtual' });
     if (turns === '1') return finding('warn', values);
     if (/^unknown \S/m.test(reading.stdout)) return notRun('unsupported', { what: 'rotational' });
     return unreadable(reading);
