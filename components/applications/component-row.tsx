@@ -65,11 +65,11 @@ function Reasons({ outcome, reasons, dependency, storesData }: Loss & { storesDa
     (reason) => outcome === 'returns' || (reason !== 'one-replica' && reason !== 'one-host'),
   );
   return shown.map((reason) => {
-    const remedy = storesData && (reason === 'one-replica' || reason === 'one-host') ? 'withData' : 'remedy';
+    const withData = storesData && (reason === 'one-replica' || reason === 'one-host');
     return (
       <div key={reason}>
         {t(`${reason}.text`, { name: dependency?.name ?? '' })}{' '}
-        <span className="minor">{t(`${reason}.${remedy}`)}</span>
+        <span className="minor">{withData ? t(`${reason}.withData`) : t(`${reason}.remedy`)}</span>
       </div>
     );
   });
