@@ -96,6 +96,8 @@ describe.skipIf(!canRun)('three hosts with two networks, in network namespaces',
       hosts: plan.hosts,
       signal,
       prober: async ({ name }) => probers[names.indexOf(name)] as Prober,
+      // No host has an owner marker.
+      on: () => ({ run: async () => ({ stdout: '' }) }) as unknown as HostConnection,
       running: () => {},
       emit: (check, _host, { state, values }) => {
         results[check] = [...(results[check] ?? []), state === 'finding' ? values.problem : state];
