@@ -813,10 +813,11 @@ def ask_vrrp(peer, address):
         ended()
 
     def begin():
+        # These timers outlive the answer, and must not affect a later test of the peer on another network.
         vrrp.answered[peer] = end
         for number in range(8):
-            after(number * 0.4, lambda: peer in vrrp.answered and send_vrrp('ask', address))
-        after(4, lambda: peer in vrrp.answered and vrrp.answered.pop(peer)('no'))
+            after(number * 0.4, lambda: vrrp.answered.get(peer) is end and send_vrrp('ask', address))
+        after(4, lambda: vrrp.answered.get(peer) is end and vrrp.answered.pop(peer)('no'))
 
     job(begin, at_once=True)
 
