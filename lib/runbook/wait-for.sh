@@ -2,13 +2,13 @@
 # `wait_for SECONDS WHAT COMMAND…` polls three times a second, then once a second to save CPU. A timeout error includes the last output of
 # COMMAND.
 
-# Nodes that lack disk, memory or process numbers take no pods, whatever it is that was waited for: `node1 DiskPressure=True`.
+# Prints nodes under disk, memory or PID pressure, a common cause of timeouts: `node1 DiskPressure=True`.
 under_pressure() {
   kubectl --request-timeout=5s get nodes -o 'jsonpath={range .items[*]}{.metadata.name}{range .status.conditions[?(@.status=="True")]} {.type}={.status}{end}{"\n"}{end}' 2>/dev/null |
     sed -n 's/ Ready=True//; /Pressure=True/p' || true
 }
 wait_for() {
-  # COMMAND sees these in the place of its own variables, hence the names
+  # The prefix avoids shadowing the variables of COMMAND.
   local wait_seconds=$1 wait_what=$2 wait_until=$((SECONDS + $1)) wait_state wait_said=
   shift 2
   while ! wait_state=$("$@" 2>&1); do

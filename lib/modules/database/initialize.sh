@@ -1,9 +1,9 @@
 #!/bin/bash
 # Runs in the MySQL container. Creates the socket folder, and initializes a database if `folder` has none.
 # shellcheck disable=SC2154
-trap 'exit 0' TERM # the first process of a container would ignore it, and then start MySQL
+trap 'exit 0' TERM # as PID 1, bash would ignore SIGTERM and still start MySQL
 if [ ! -d $folder/data ]; then
-  # what a start that was cut off left behind holds nothing yet
+  # An interrupted initialization contains no user data.
   rm -rf $folder/new
   mkdir -p $folder/new
   chown mysql: $folder $folder/new

@@ -3,7 +3,7 @@
 # the status folder that role.sh reads.
 # shellcheck disable=SC2034
 set -u
-# the first process of a container ends only where it says so
+# PID 1 ignores signals that have no handler.
 trap 'exit 0' TERM
 said=/run/role
 account=/run/mysqld/replication.cnf

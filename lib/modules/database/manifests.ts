@@ -60,7 +60,7 @@ kind: DaemonSet
 metadata: {name: mysql-relay, namespace: ${databaseNamespace}}
 spec:
   selector: {matchLabels: {app: mysql-relay}}
-  # the new one takes the socket over before the old one ends
+  # The new pod takes over the socket before the old pod stops.
   updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
   minReadySeconds: 3
   template:
@@ -213,7 +213,7 @@ kind: DaemonSet
 metadata: {name: mysql-proxy, namespace: ${databaseNamespace}}
 spec:
   selector: {matchLabels: {app: mysql-proxy}}
-  # a node's clients have no other proxy: the new one runs before the old one ends
+  # Start the new pod first, because clients use only their own node's proxy.
   updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
   template:
     metadata: {labels: {app: mysql-proxy}, annotations: {${manifestChecksumAnnotation}: MANIFEST-SUM}}
@@ -235,7 +235,7 @@ spec:
       volumes:
       - {name: files, configMap: {name: mysql}}${relayed ? relayVolume : ''}
 ${relayed ? relay(images) : ''}---
-# each node's clients use the proxy of that node: none waits for a node that is gone
+# Clients use the local proxy, so they never wait for a failed node.
 apiVersion: v1
 kind: Service
 metadata: {name: ${serviceName}, namespace: ${databaseNamespace}}

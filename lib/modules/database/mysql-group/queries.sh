@@ -8,5 +8,5 @@ transactions="REPLACE(GTID_SUBTRACT(CONCAT(@@gtid_executed, ',', IFNULL((SELECT 
 membership="(SELECT CASE WHEN SUM(member_id = @@server_uuid AND member_state = 'ONLINE') > 0 AND SUM(member_state IN ('ONLINE', 'RECOVERING')) * 2 > COUNT(*) THEN 'majority'
   WHEN SUM(member_id = @@server_uuid AND member_state IN ('ONLINE', 'RECOVERING')) > 0 THEN 'minority' ELSE 'outside' END
   FROM performance_schema.replication_group_members)"
-# A GTID with this prefix marks a forced recovery (docs/decisions/010-mysql-group.md).
+# A GTID with this prefix marks a forced recovery (docs/develop/decisions/010-mysql-group.md).
 marker_prefix=00000000-0000-

@@ -2,7 +2,7 @@
 # Starts one member of the MySQL group; the keeper sidecar joins it. The first start initializes the database.
 # HOST_IP: the host's address. REPLICATION_PASSWORD: the replication account's password.
 set -eu
-# members sign in with no longer one
+# MySQL limits replication passwords to 32 characters.
 replication_password=${REPLICATION_PASSWORD:0:32}
 folder=/var/lib/mysql
 # the keeper found that the group was recovered without this member
@@ -11,7 +11,7 @@ if [ -e $folder/outdated ]; then
   rm $folder/outdated
 fi
 . lib/modules/database/initialize.sh
-# A line is a statement. The account is made on each member by itself: with it they come to replicate.
+# One statement per line. Each member creates the account locally, because replication depends on it.
 (umask 077 && cat > /run/mysqld/accounts.sql) << SQL
 SET GLOBAL super_read_only = OFF;
 SET sql_log_bin = 0;

@@ -14,23 +14,23 @@ facts="SELECT @@server_uuid, @@read_only = 0, IFNULL(term, 0), IFNULL(writer, '-
   REPLACE(CONCAT(@@gtid_executed, ',', $received), '\n', '') FROM (SELECT 1) one LEFT JOIN mysql.slipway_pair ON TRUE"
 
 mark() { if [ "$2" = 1 ]; then touch "$said/$1"; else rm -f "$said/$1"; fi; }
-# WORD TEXT: for the log, and for runs on the host
+# STATE TEXT: writes to the log, and to the state file that runs read.
 tell() {
   [ "$*" != "${told:-}" ] || return 0
   told=$*
   echo "$told"
   echo "$told" > $folder/state.new && mv $folder/state.new $folder/state
 }
-# Neither is true without an answer: nothing is given up for that.
+# Both are false if the query fails, so a timeout alone never triggers a change.
 holds() { [ "$(mine "SELECT $1")" = 1 ]; }
 fails() { [ "$(mine "SELECT $1")" = 0 ]; }
-# STATEMENTS SECONDS with a password, which lists of processes must not show
+# STATEMENTS SECONDS: uses stdin, so that passwords don't appear in the process list.
 quietly() { printf '%s\n' "$1" | timeout "$2" mysql --no-defaults -S /run/mysqld/mysqld.sock -u root; }
 lacks_nothing() { holds "GTID_SUBSET('$their_set', '$set')"; }
-# WRITER ALONE. By the clock too: of two orders given while the hosts were apart, the later one counts.
+# WRITER ALONE. The term is at least the current time, so the later of two switches during a network partition wins.
 decide() { echo "REPLACE INTO mysql.slipway_pair VALUES (1, GREATEST($term + 1, ${their_term:-0} + 1, UNIX_TIMESTAMP()), '$1', $2)"; }
 
-# What it has received may have been acknowledged: it is applied before anybody writes.
+# Apply the relay log before accepting writes: its transactions may have been acknowledged.
 leave_source() {
   ! fails 'COUNT(*) FROM performance_schema.replication_connection_configuration' || return 0
   [ "$(mine "STOP REPLICA IO_THREAD; START REPLICA SQL_THREAD; SET @all = $received; SELECT WAIT_FOR_EXECUTED_GTID_SET(@all, 600)" 630)" = 0 ] &&
@@ -59,7 +59,7 @@ follow() {
   if [ -z "$them" ]; then tell "reads only, and $peer does not answer"; return; fi
   if [ "$their_term" = 0 ] && [ "$term" = 0 ]; then tell 'new like the other one'; return; fi
   if [ "$their_term" -lt "$term" ]; then tell "reads only, and $peer is behind"; return; fi
-  # Without the other's own: a replica may apply one in the moment before its source has committed it.
+  # Ignore the peer's own transactions: a replica can apply one just before its source commits it.
   local contained=1
   [ "$their_term" = "$term" ] || contained=$(mine "SELECT GTID_SUBSET('$set', '$their_set,$them:1-9223372036854775806')") || return
   if [ "$contained" = 0 ]; then
@@ -73,13 +73,13 @@ follow() {
     purged=$(ask "$peer" "SELECT REPLACE(@@gtid_purged, '\n', '')") || return
     if fails "GTID_SUBSET('$purged', '$set')"; then
       tell "copies all data of $peer, whose logs no longer reach back"
-      # It ends the server, whose container starts again.
+      # CLONE shuts MySQL down, and the kubelet restarts the container.
       quietly "STOP REPLICA; SET GLOBAL super_read_only = OFF, clone_valid_donor_list = '$peer:$MYSQL_PORT';
         CLONE INSTANCE FROM replication@'$peer':$MYSQL_PORT IDENTIFIED BY '${REPLICATION_PASSWORD:0:32}' REQUIRE SSL" 86400
       mine 'SET GLOBAL super_read_only = ON'
       return
     fi
-    # Only for another source: a change drops what was received and is not applied yet.
+    # Only if the source differs, because changing it discards the relay log.
     ! fails "COUNT(*) FROM performance_schema.replication_connection_configuration WHERE host = '$peer'" ||
       quietly "STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST = '$peer', SOURCE_PORT = $MYSQL_PORT, $login, SOURCE_SSL = 1, SOURCE_AUTO_POSITION = 1,
         SOURCE_CONNECT_RETRY = 2, SOURCE_RETRY_COUNT = 0, SOURCE_HEARTBEAT_PERIOD = 2" 20
@@ -94,14 +94,14 @@ follow() {
   fi
 }
 
-# Prints why not.
+# Executes a request, or prints the reason for refusing it.
 obey() {
   case $1 in
     hand-over)
       [ "$writer" = "$me" ] || return 0
       [ "$their_follows" = 1 ] && [ "$alone" = 0 ] || { echo "$peer does not follow, or has not caught up"; return 1; }
       mark primary 0
-      # The row is the last transaction: the other one writes when it has that, and so all before it.
+      # The row is the last transaction, so the peer becomes writable only after applying all earlier ones.
       mine "SET lock_wait_timeout = 20; SET GLOBAL read_only = ON; $(decide "$them" 0); SET GLOBAL super_read_only = ON" 30 2>&1
       ;;
     begin | lead)
@@ -126,13 +126,13 @@ round() {
   if [ "$open" = 1 ] && [ $leads = 0 ]; then
     mark primary 0
     tell "stops: $peer has taken over"
-    # Clients go first: one whose commit waits for the replica must not be told that it is done. Then the waiting ends, which would hold the stop up.
+    # Disconnect clients first, so that unreplicated commits aren't acknowledged. Then disable semisync, which would block the shutdown.
     mine 'SET GLOBAL offline_mode = ON; SET GLOBAL rpl_semi_sync_source_enabled = OFF; SHUTDOWN'
   elif [ -e $folder/order ]; then
     local order why age=$(($(date +%s) - $(stat -c %Y $folder/order)))
     order=$(cat $folder/order)
     rm -f $folder/order
-    # a stale order was given in another situation
+    # Ignore old requests: the state may have changed since.
     [ $age -lt 60 ] || return
     if why=$(obey "$order"); then echo obeyed; else echo "${why:-MySQL did not answer in time}"; fi > $folder/answer.new
     mv $folder/answer.new $folder/answer

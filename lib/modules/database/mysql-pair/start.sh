@@ -3,7 +3,7 @@
 # HOST_IP: the host's address. REPLICATION_PASSWORD: the replication account's password.
 set -eu
 folder=/var/lib/mysql
-# the keeper's wish: these data have transactions that the host that writes now lacks
+# The keeper creates this file if the local data has transactions that the primary lacks.
 if [ -e $folder/diverged ]; then
   if [ -d $folder/data ]; then
     rm -rf $folder/set-aside
@@ -12,7 +12,7 @@ if [ -e $folder/diverged ]; then
   rm $folder/diverged
 fi
 . lib/modules/database/initialize.sh
-# A line is a statement. Each server makes account and table by itself; the table's row is replicated.
+# One statement per line. Each server creates the account and the table locally; only the row is replicated.
 (umask 077 && cat > /run/mysqld/accounts.sql) << SQL
 SET GLOBAL super_read_only = OFF;
 SET sql_log_bin = 0;
