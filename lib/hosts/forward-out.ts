@@ -1,5 +1,6 @@
 import type { Duplex } from 'node:stream';
 import type { Client } from 'ssh2';
+import { discardOnClose } from './discard-on-close';
 import { HostError, type HostErrorCode, type HostErrorValues } from './error';
 
 /** sshd reports the cause using strerror(3) and gai_strerror(3) messages. */
@@ -37,7 +38,7 @@ export function forwardOut(
       client.forwardOut('127.0.0.1', 0, to.address, to.port, (error, channel) => {
         clearTimeout(timer);
         if (late) return error ? undefined : channel.destroy();
-        if (!error) return resolve(channel);
+        if (!error) return resolve(discardOnClose(channel));
         // RFC 4254, 5.1: 1 is "administratively prohibited", 2 is "connect failed".
         const reason = 'reason' in error ? error.reason : undefined;
         if (typeof reason !== 'number') return reject(values.lost());

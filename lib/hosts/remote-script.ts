@@ -3,6 +3,7 @@ import type { Readable, Writable } from 'node:stream';
 import type { Client, ClientChannel } from 'ssh2';
 import { MarkerStreamFilter } from './after-mark';
 import { consume } from './consume';
+import { discardOnClose } from './discard-on-close';
 import { HostError, type HostErrorValues } from './error';
 import { loaderReadyMarker, type Privilege, remoteCommand, scriptHeader } from './loader';
 
@@ -53,7 +54,7 @@ function openChannel(context: Context, command: string): Promise<Opened> {
         context.onOpen?.();
         // Attach listeners synchronously: a command such as nologin can report its exit in the same packet.
         const closed = new Promise<void>((done) => channel.on('close', () => done()));
-        const opened: Opened = { channel, exit: null, closed };
+        const opened: Opened = { channel: discardOnClose(channel), exit: null, closed };
         channel.on('exit', (exitCode: number | null, signal?: string) => {
           opened.exit = { exitCode, signal: signal?.replace(/^SIG/, '') ?? null };
         });

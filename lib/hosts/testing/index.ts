@@ -76,14 +76,6 @@ export type TestHost = {
 
 const socketOf = (connection: Connection) => (connection as unknown as { _sock: Socket })._sock;
 
-/** Generates a key, retrying because ssh2 occasionally produces an Ed25519 key that it can't parse. */
-function readableKey(): string {
-  for (;;) {
-    const key = testKeyPair().private;
-    if (!(utils.parseKey(key) instanceof Error)) return key;
-  }
-}
-
 /** Starts a real SSH server on loopback that runs commands in the local bash. */
 export async function testHost(options: TestHostOptions = {}): Promise<TestHost> {
   const bin = mkdtempSync(join(tmpdir(), 'slipway-bin-'));
@@ -94,7 +86,7 @@ export async function testHost(options: TestHostOptions = {}): Promise<TestHost>
   program('id', '#!/bin/bash\necho "$FAKE_UID"\n');
   if (options.sudo && options.sudo !== 'missing') program('sudo', fakeSudo);
   for (const [name, text] of Object.entries(options.programs ?? {})) program(name, text);
-  const hostKeys = options.hostKeys ?? [readableKey()];
+  const hostKeys = options.hostKeys ?? [testKeyPair().private];
   const tried: string[] = [];
   const open = new Set<Connection>();
   const env = {

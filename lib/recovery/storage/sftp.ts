@@ -80,7 +80,7 @@ async function openSession(target: SftpTarget, secret: HopTarget['secret'], sign
       reject(new BackupFailure('backup-denied', locationOf(target), error.message));
     }),
   );
-  // Track pending requests, because ssh2 never calls back for a request made after the channel closes.
+  // Track pending requests, so that all fail as soon as the channel or the connection closes.
   const pending = new Set<(error: Error) => void>();
   let open = true;
   const close = () => {
