@@ -8,6 +8,7 @@ export function hostService(
   name: 'host-return' | 'volume-failover',
   description: string,
   script: string,
+  settings: string[] = [],
 ): Pick<StepDraft, 'files' | 'observe' | 'act' | 'verify' | 'estimateSeconds'> {
   const unit = `slipway-${name}.service`;
   const path = `/etc/slipway/${name}.sh`;
@@ -22,7 +23,7 @@ Description=${description}
 [Service]
 Environment=HOME=/root
 ExecStart=/bin/bash ${path}
-Restart=always
+${[...settings, 'Restart=always'].join('\n')}
 RestartSec=5
 
 [Install]
