@@ -8,7 +8,7 @@ const plan = samplePlan(({ hosts }) => {
   for (const host of hosts) host.ssh.credential = 'ops';
 });
 const secret = { kind: 'password', password: 'corrected' } as const;
-const secrets = new Map([['ops', { login: { secret } }]]) as Secrets;
+const secrets: Secrets = new Map([['ops', { login: { secret }, service: null, certificate: null }]]);
 const context = { translate: String, tell: () => {}, print: () => {} } as unknown as CommandContext;
 
 test.each([

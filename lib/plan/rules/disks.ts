@@ -6,6 +6,7 @@ import {
   evaluateBundleSpace,
   evaluateDiskUsage,
   evaluateFreeSpace,
+  isVirtualDisk,
   groupFoldersByMount,
   growingFolders,
   usedPercent,
