@@ -57,6 +57,17 @@ describe('removing a MySQL group member', () => {
   });
 });
 
+test('stops the builder, which keeps a volume mounted, before the host leaves MySQL and etcd', () => {
+  const { steps } = removal('rainbond-three-hosts', 'node-3');
+  const stop = steps[steps.findIndex(({ action }) => action === 'remove-drain') + 1] ?? expect.fail();
+  expect(runWith({ kubectl: 'echo "$*"' }, stop.act).said).toContain(
+    '{"spec":{"nodesForChaos":[{"name":"node-1"},{"name":"node-2"}]}}',
+  );
+  const answers = ['true', 'echo pod/rbd-chaos-a', 'exit 1'];
+  expect(answers.map((kubectl) => runWith({ kubectl }, stop.observe).exitCode)).toEqual([0, 1, 3]);
+  expect(idsOf('rainbond-three-hosts', 'node-3', { gone: true })).not.toContain(stop.id);
+});
+
 test('runs no steps on a lost host or other unreachable hosts', () => {
   const { steps, hosts, removes } = removal('remove-host', 'node-3', { gone: true, away: ['node-2'] });
   expect(new Set(steps.map(({ host }) => host))).toEqual(new Set(['node-1']));

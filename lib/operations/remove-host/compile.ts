@@ -12,6 +12,7 @@ import { isReachedBySsh } from '@/lib/plan/hosts/ssh-hosts';
 import { withoutHost } from '@/lib/plan/hosts/without-host';
 import { etcdHostsOf, etcdMembers } from '@/lib/plan/kubernetes/etcd-layout';
 import { restrictsAdminAccess } from '@/lib/plan/network/admin-networks';
+import { sharesPackages } from '@/lib/plan/rainbond/uploaded-packages';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
 import { removeFirewall } from '@/lib/runbook/closed/firewall';
 import { updatedFirewalls } from '@/lib/runbook/closed/steps';
@@ -27,6 +28,7 @@ import { storageEvacuationSteps, storageHostRemovalSteps } from '../storage-step
 import type { ExistingClusterSettings } from './foreign';
 import { leaveMysqlGroup } from './leave-group';
 import { removeHostFromRainbond } from './remove-host-from-rainbond';
+import { stopBuilder } from './stop-builder';
 
 /** How long PodDisruptionBudgets may block the drain. */
 const drainSeconds = 3600;
@@ -90,6 +92,7 @@ export function compileRemoval(removal: Removal): Runbook {
   if (isNode && !gone) {
     for (const draft of storageEvacuationSteps(plan, host.name)) then({ ...draft, host: runner.name, phase: 'drain' });
     then(drain(removal));
+    if (host.roles.includes('build') && sharesPackages(plan)) then(stopBuilder(after, host, runner));
   }
   for (const plane of isNode ? [] : others.filter(({ roles }) => roles.includes('control-plane')))
     then({
