@@ -50,13 +50,15 @@ decide() {
       if ($5 != "evicted") action = "wait"
       if (fenced) print action, $2, $3, $4
       if (!fenced || action != "delete") for (i = 7; i <= NF; i++) used[volume[$2 "/" $i]]
+      # A DaemonSet keeps its pod on a failed node, and its shared volume blocks no other node, so there is nothing to wait for.
+      if ($6 == "owner=DaemonSet") for (i = 7; i <= NF; i++) if (!(($2 "/" $i) in exclusive)) stays[volume[$2 "/" $i]]
     }
     END {
       for (i = 4; i <= fields; i++) {
         name = named[reported[i]]
         if ((name in handle) && !(name in attached)) detached = detached "," handle[name]
         if (name != "" && !(name in used) && !(name in attached)) released = released " " name
-        else { kept = kept (kept ? "," : "") "\"" reported[i] "\""; if (name != "") left = 1 }
+        else { kept = kept (kept ? "," : "") "\"" reported[i] "\""; if (name != "" && !(name in stays)) left = 1 }
       }
       # Before the unmount, which erases the only record that the node wrote to these volumes.
       if (detached) print "fail", substr(detached, 2)

@@ -109,6 +109,14 @@ describe.skipIf(!hasKubectl)('releasing the volumes of an unreachable node', () 
     expect(changes).toMatchObject([leavingMounted()]);
   });
 
+  test.each([
+    ['DaemonSet', ''],
+    ['ReplicaSet', '5'],
+  ])('with only the shared volume of a %s left, sets the pause to "%s"', async (owner, pause) => {
+    const result = await release({ pods: [{ claims: ['shared'], owner, evicted: false }], attached: ['shared'] });
+    expect(result).toEqual({ code: 0, changes: [], pause });
+  });
+
   test('keeps a volume that a tolerating pod also uses', async () => {
     const { changes } = await release({ pods: [{ claims: ['data'] }, { claims: ['data'], evicted: false }] });
     expect(changes).toMatchObject([deletion]);
