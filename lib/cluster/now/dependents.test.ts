@@ -9,7 +9,7 @@ test.each([
   ['rbd-system/data-rbd-monitor-0', []],
   ['rbd-system/minio-data-minio-0 rbd-system/plugin-data', []],
   ['rbd-system/rbd-hub', ['builds', 'registry']],
-  ['rbd-system/rbd-packages', ['builds']],
+  ['rbd-system/rbd-packages', ['builds', 'rainbond-console']],
   ['rbd-system/rbd-app-ui-data', ['rainbond-console']],
   ['rbd-system/rbd-cpt-grdata', ['builds', 'rainbond-console']],
 ])('the faulted platform claims "%s" stop %j', (platformClaims, stopped) => {

@@ -7,7 +7,7 @@ const claimsOf: Partial<Record<CapabilityId, RegExp>> = {
   registry: /rbd-hub/,
   database: /rbd-db/,
   builds: /rbd-chaos|rbd-packages|rbd-etcd|grdata/,
-  'rainbond-console': /rbd-app-ui|rbd-api|rbd-etcd|grdata/,
+  'rainbond-console': /rbd-app-ui|rbd-api|rbd-packages|rbd-etcd|grdata/,
 };
 
 /** A missing StorageClass leaves volumes mounted, and a faulted volume stops only the component that uses it. */
