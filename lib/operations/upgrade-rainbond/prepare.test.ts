@@ -19,6 +19,7 @@ const known = vi.hoisted(() => ({
 vi.mock('@/lib/cluster/installed', () => ({ loadInstalledState: async () => known.installed }));
 vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: known.newest, revision: 4 }) }));
 vi.mock('@/lib/store/facts', () => ({ factsOf: async () => facts }));
+vi.mock('@/lib/cluster/cluster-now', () => ({ readCurrentApplications: async () => null }));
 vi.mock('./look', () => ({ readRainbond: async () => known.reading }));
 vi.mock('../upgrade-kubernetes/supplies', () => ({ bundleOf: async () => known.supplies }));
 
@@ -49,6 +50,15 @@ test('the bundle’s release is chosen, and installed with the settings of the n
 test('a newer release in the plan does not count as an unapplied change', async () => {
   Object.assign(known, withPlans(withRelease(installed, '6.9.3'), installed));
   expect((await prepared()).refused).toBeNull();
+});
+
+test.each([
+  [[], true],
+  [['single-api'], false],
+])('with the installed fixes %j, the review announces one API pod: %s', async (fixes, shown) => {
+  known.installed = { ...known.installed, fixes };
+  const { sections } = await prepared();
+  expect(JSON.stringify(await sections?.()).includes('review.fixes.single-api')).toBe(shown);
 });
 
 const old = { ...installed, rainbond: { ...installed.rainbond, kind: '5.17', version: '5.17.3' } } as Plan;

@@ -4,13 +4,16 @@ import { readCurrentApplications } from '@/lib/cluster/cluster-now';
 import { loadInstalledState } from '@/lib/cluster/installed';
 import { lineOf, onExistingCluster } from '@/lib/modules/of-plan';
 import { emptyBundle } from '@/lib/plan/images/bundle-index';
+import type { InstallFix } from '@/lib/plan/releases/install-fixes';
 import { releaseName } from '@/lib/plan/releases/rainbond-releases';
 import { withRelease } from '@/lib/plan/releases/with-release';
 import { withVersions } from '@/lib/plan/releases/with-versions';
+import { fixesOfNextInstall } from '@/lib/plan/rules/update';
 import { CompileError } from '@/lib/runbook/compile-error';
 import { factsOf } from '@/lib/store/facts';
 import { getPlan } from '@/lib/store/plans';
 import { withAffectedApplications } from '../affected-applications';
+import { fixSections } from '../install/change-section';
 import type { PreparedOperation } from '../prepared';
 import { unappliedPlanSections } from '../upgrade-kubernetes/judge';
 import { bundleOf, resolveOnlineArtifacts, type Supplies } from '../upgrade-kubernetes/supplies';
@@ -21,6 +24,9 @@ import type { upgradeRainbond } from './operation';
 import { availableReleases, nextReleases } from './releases';
 
 type Form = z.output<typeof upgradeRainbond.form>;
+
+/** An upgrade repeats Rainbond's install steps, so it also applies these fixes to a cluster that lacks them. */
+const includedFixes: InstallFix[] = ['build-cache', 'single-api', 'shared-packages'];
 
 /** Uses the cluster's current state, and the bundle or mirrors of the latest plan revision. */
 export async function prepareRainbondUpgrade(planId: string, asked: Form): Promise<PreparedOperation> {
@@ -77,12 +83,15 @@ export async function prepareRainbondUpgrade(planId: string, asked: Form): Promi
     const about = { plan, rainbond, found, version, look, index, runbook };
     const count = risksOf(about).length;
     const accepted = count === 0 || asked.accept === 'yes';
+    const missing = fixesOfNextInstall({ plan, facts, installed: installed.plan, installedFixes: installed.fixes });
     return {
       ...{ plan: newest, revision, ...known, runbook },
       refused: accepted ? null : { code: 'not-compiled' },
       why: accepted ? null : { code: 'risks', values: { count } },
-      sections: async () =>
-        withAffectedApplications(upgradeSections(about), await readCurrentApplications(planId), 'gateway-restart'),
+      sections: async () => [
+        ...withAffectedApplications(upgradeSections(about), await readCurrentApplications(planId), 'gateway-restart'),
+        ...fixSections(missing.filter((fix) => includedFixes.includes(fix))),
+      ],
     };
   } catch (error) {
     if (error instanceof CompileError) return refuse(error.code, error.values, known);
