@@ -29,7 +29,7 @@ const required: Record<string, Requirements> = {
   'kube-network-policies': { commands: [['/bin/netpol', '-h']] },
   alpine: { programs: `${inTestPods} chmod chown find head rmdir stat` },
   rainbond: { programs: 'mysql python python3 sleep tar timeout' },
-  'rbd-chaos': { programs: 'cp head ls mkdir mktemp mv' },
+  'rbd-chaos': { programs: 'awk cp df head ls mkdir mktemp mv rm sort stat' },
   'rbd-db': { programs: 'grep mysql mysqldump stat' },
   'rook/ceph': { programs: 'ceph' },
 };

@@ -1,7 +1,9 @@
 import { limitsBuildCache } from '@/lib/plan/rainbond/build-cache';
+import { sharesPackages } from '@/lib/plan/rainbond/uploaded-packages';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Step } from '../runbook';
 import { file, scriptHead, step, stepId, verifyFilesScript } from '../step';
+import { packagesMount } from './packages';
 import type { RainbondTarget } from './target';
 
 const unit = 'slipway-build-cache';
@@ -9,19 +11,24 @@ const path = '/etc/slipway/build-cache.sh';
 const folder = '/opt/rainbond/cache/buildkit';
 const mostKib = 20 * 2 ** 20;
 
-/** Rainbond keeps all layers of every Dockerfile build on the build host, often on the disk of etcd and MySQL. */
+/**
+ * Rainbond keeps all layers of every Dockerfile build on the build host, often on the disk of etcd and MySQL. It also
+ * keeps every uploaded package.
+ */
 export function buildCacheSteps({ plan, nodes, runner }: RainbondTarget): Step[] {
   if (!limitsBuildCache(plan)) return [];
   const functions = scriptFile('lib/runbook/rainbond/trim-build-cache.sh');
+  const packages = sharesPackages(plan)
+    ? `${scriptFile('lib/runbook/rainbond/trim-packages.sh', { shared_folder: packagesMount.mountPath })}\ntrim_packages\n`
+    : '';
   const files = [
-    file(path, '0644', `#!/bin/bash\n${scriptHead}${functions}\ntrim_build_cache ${folder} ${mostKib}\n`),
+    file(path, '0644', `#!/bin/bash\n${scriptHead}${functions}\ntrim_build_cache ${folder} ${mostKib}\n${packages}`),
     file(
       `/etc/systemd/system/${unit}.service`,
       '0644',
       `[Unit]
 Description=Limit the size of Rainbond's build caches
-ConditionPathIsDirectory=${folder}
-
+${packages ? '' : `ConditionPathIsDirectory=${folder}\n`}
 [Service]
 Type=oneshot
 Nice=19
@@ -50,7 +57,8 @@ WantedBy=timers.target
         action: 'build-cache',
         host: name,
         phase: 'rainbond',
-        needs: [stepId('rainbond-helm', { name: runner.host })],
+        // Before that step, a builder may still have the host's folder in place of the volume.
+        needs: [stepId(packages ? 'rainbond-packages' : 'rainbond-helm', { name: runner.host })],
         files,
         observe: `${verifyFilesScript(files)}\nsystemctl is-enabled --quiet ${unit}.timer && systemctl is-active --quiet ${unit}.timer || exit 1`,
         act: `systemctl daemon-reload\nsystemctl enable --quiet ${unit}.timer\nsystemctl restart ${unit}.timer`,

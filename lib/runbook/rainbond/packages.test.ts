@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { emptyFolder } from '@/lib/artifacts/testing';
 import { scriptFile } from '@/lib/text/script-file';
+import { runWith } from '../kubernetes/testing/host';
 
 /** Builders `a` and `b`. Each runs its commands in a folder of that name. */
 async function cluster(files: string[], second = 'b ready=True rbd-packages') {
@@ -54,4 +55,34 @@ test.each([
   const { run, find } = await cluster(['a/components/web/events/only/site.zip'], line);
   expect(run('copy_packages')).toMatchObject({ status: 1, stderr });
   expect(find('shared/*')).toEqual([]);
+});
+
+test.each([
+  [10, []],
+  [11, ['web/events/first']],
+  [20, ['web/events/first', 'web/events/second']],
+])('when each upload takes %i percent of the volume, trimming deletes %j', async (percent, deleted) => {
+  const root = await emptyFolder();
+  const minutes = {
+    'copy/events/one': 1,
+    'copy/events/other': 2,
+    'web/events/first': 100,
+    'web/events/second': 200,
+    'web/events/latest': 300,
+    'web/events/empty': 400,
+  };
+  for (const [upload, minute] of Object.entries(minutes)) {
+    const folder = `${root}/components/${upload}`;
+    mkdirSync(folder, { recursive: true });
+    if (!upload.endsWith('empty')) writeFileSync(`${folder}/app.jar`, '');
+    utimesSync(folder, minute * 60, minute * 60);
+  }
+  const programs = {
+    ctr: `case "$3 $4" in 'tasks ls') echo up ;; 'containers ls') echo exited up ;; *) [ "$7" = up ] && "\${@:8}" ;; esac`,
+    df: `echo Filesystem; echo "server:/ 0 0 0 $(($(find . -type f | wc -l) * ${percent}))% /"`,
+  };
+  const script = scriptFile('lib/runbook/rainbond/trim-packages.sh', { shared_folder: root });
+  expect(runWith(programs, `${script}\ntrim_packages`).exitCode).toBe(0);
+  const left = globSync('*/events/*', { cwd: `${root}/components` });
+  expect(Object.keys(minutes).filter((upload) => !left.includes(upload))).toEqual(deleted);
 });
