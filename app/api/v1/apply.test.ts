@@ -16,7 +16,7 @@ import { testHost } from '@/lib/hosts/testing';
 import { FakeApi } from '@/lib/kubernetes/testing/fake-api';
 import { migratePlan } from '@/lib/plan/document/migrate-plan';
 import { planToYaml } from '@/lib/plan/document/plan-yaml';
-import { seal } from '@/lib/store/seal';
+import { seal, unseal } from '@/lib/store/seal';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { GET, POST, PUT } from './[...path]/route';
 
@@ -186,8 +186,15 @@ test('apply stores only referenced credentials and verifies the host key before 
   for (const content of [line(other.pinned), `${line()}@revoked ${line()}`])
     expect(await withKeys(content, { 'accept-new-host-keys': true })).toContain('lists a different key');
   expect([await api('GET', '/host-keys'), host.tried]).toEqual([[], []]);
-  expect(await withKeys(line(other.pinned) + line())).toMatch(/Using the stored credential ops.*matches revision 3/s);
+  expect(await withKeys(line(other.pinned) + line())).toMatch(/matches revision 3.*ops will be updated/s);
   expect(host.tried).toContain('password');
+
+  const sealed = async () => (await database.db.credential.findFirstOrThrow({ where: { name: 'ops' } })).sealed;
+  await write('secrets', 'ops: { password: corrected }\n');
+  await withKeys(line(), { 'dry-run': true });
+  expect(unseal(await sealed())).toContain('not-the-password');
+  await withKeys(line());
+  expect(unseal(await sealed())).toContain('corrected');
 });
 
 test.each([
