@@ -1,5 +1,5 @@
-/** One past occurrence of a problem: its start and duration. */
-export type Episode = { at: number; ms: number };
+/** One past occurrence of a problem: its start and duration. `flapped` marks the end of a period of flapping. */
+export type Episode = { at: number; ms: number; flapped?: true };
 /** Recent episodes by problem ID, oldest first. */
 export type History = Record<string, Episode[]>;
 
@@ -31,9 +31,16 @@ export const recentHistory = (history: History, now: number): History =>
       .filter(([, episodes]) => episodes.length > 0),
   );
 
-/** Two periods, so that a slow cycle doesn't resolve between its outages. */
+const hasFlapped = (episodes: Episode[]): boolean => episodes.some(({ flapped }) => flapped);
+
+/**
+ * Two periods, so that a slow cycle doesn't resolve between its outages. Flapping that returns after its end has no
+ * regular period, and gets the longest time.
+ */
 export const quietMsOf = (earlier: Episode[], start: number): number =>
-  Math.min(Math.max(start - (earlier.at(-2)?.at ?? start), quietLimits.shortest), quietLimits.longest);
+  hasFlapped(earlier)
+    ? quietLimits.longest
+    : Math.min(Math.max(start - (earlier.at(-2)?.at ?? start), quietLimits.shortest), quietLimits.longest);
 
 /** Durations add up towards the problem's hold, so that outages too short to alert singly are reported. */
 export function detectFlapping(
@@ -43,7 +50,8 @@ export function detectFlapping(
 ): Flapping | undefined {
   for (const { count, withinMs } of thresholds) {
     const episodes = [...earlier.filter(({ at }) => current.at - at <= withinMs), current];
-    const frequent = episodes.length >= count || current.returns >= flappingReturns;
+    const relapsed = hasFlapped(episodes.slice(0, -2));
+    const frequent = episodes.length >= count || relapsed || current.returns >= flappingReturns;
     if (!frequent || episodes.reduce((sum, { ms }) => sum + ms, 0) < holdSeconds * 1000) continue;
     const since = Math.min(...episodes.map(({ at }) => at));
     return { since, count: episodes.length + current.returns, quietMs: quietMsOf(earlier, current.at) };

@@ -43,6 +43,8 @@ export type Change = { at: number; change: 'began' | 'ended'; problem: Problem; 
 export const clearMs = 30_000;
 /** Grace period for replicas and applications to recover after their host is back. */
 export const recoveryMs = 180_000;
+/** A host's failure is detected up to this long after its first effects. */
+const detectionMs = 75_000;
 /** These kinds are recorded in the timeline even if too brief for an alert. */
 const recordedAtOnce: ProblemKind[] = ['host-down', 'capability-down'];
 
@@ -78,12 +80,15 @@ export function trackProblems(
   const changes: Change[] = [];
   const known = new Map(before.tracked.map((one) => [one.problem.id, one]));
   const history = recentHistory(before.history ?? {}, now);
-  const record = (id: string, at: number, until: number) => {
-    history[id] = [...(history[id] ?? []), { at, ms: until - at }];
+  const record = (id: string, at: number, until: number, flapped = false) => {
+    history[id] = [...(history[id] ?? []), { at, ms: until - at, ...(flapped && { flapped }) }];
   };
   // Failovers after the failures of different hosts are separate events.
-  if (check.problems.some(({ id, kind }) => kind === 'host-down' && !known.has(id) && !history[id]))
+  if (check.problems.some(({ id, kind }) => kind === 'host-down' && !known.has(id) && !history[id])) {
+    for (const [id, one] of known)
+      if (!id.startsWith('host/') && now - one.since < detectionMs) known.set(id, { ...one, flapping: undefined });
     for (const id of Object.keys(history)) if (!id.startsWith('host/') && !known.get(id)?.flapping) delete history[id];
+  }
 
   const tracked = check.problems.map((problem): TrackedProblem => {
     const { id, kind } = problem;
@@ -105,7 +110,7 @@ export function trackProblems(
     if (one.inTimeline) changes.push({ at, change: 'ended', problem: reportedProblem(one, now), planned: one.planned });
     // Flapping that has ended counts as one episode, so that the next single outage is reported normally.
     if (flapping) history[id] = (history[id] ?? []).filter((episode) => episode.at < flapping.since);
-    if (canFlap(one, at)) record(id, flapping ? (one.returnedAt ?? one.since) : one.since, at);
+    if (canFlap(one, at)) record(id, flapping ? (one.returnedAt ?? one.since) : one.since, at, Boolean(flapping));
   }
   return { tracked, history, changes };
 }
@@ -146,7 +151,7 @@ function asAbsent(one: TrackedProblem, { undecided, hostsDown, maintenance = [] 
     !undecided.includes('host/') &&
     maintenance.includes(host) &&
     !hostsDown.includes(host);
-  const isBetweenOutages = one.flapping !== undefined && one.absentSince !== null;
+  const isBetweenOutages = one.flapping !== undefined && one.absentSince !== null && !hostsDown.includes(host);
   // Retain a problem with unknown status only if it was already recorded or alerted.
   const kept =
     (one.inTimeline || one.alerted !== null) && isUndecided(problem.id, undecided) && !isBack && !isBetweenOutages;

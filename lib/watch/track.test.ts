@@ -357,6 +357,43 @@ it.each<[string, Phase[], string[]]>([
   expect(play(...flappingHost, ...phases).alerts.slice(4)).toEqual(['480 opened host/node-2', ...expected]);
 });
 
+it.each<[string, Phase[]]>([
+  ['a host fails in bursts', repeated(4, ...repeated(3, [60, off], [120]), [6660])],
+  ['an application keeps crashing after its host failed', repeated(80, [60, off, shopStopped], [200, off])],
+  ['a disk hovers around the critical limit', repeated(36, [300, full(86)], [900, full(75)])],
+])(
+  'hours in which %s send at most ten messages',
+  (_title, phases) => {
+    const events = eventsOf(...phases, [4 * 3600]);
+    expect(events.length).toBeLessThanOrEqual(10);
+    expect(events.at(-1)).toMatch(/^resolved/);
+  },
+  120_000,
+);
+
+it('a flapping host that is shut down for maintenance isn’t reported as recovered', () => {
+  const { alerts } = play(...flappingHost, [3000, off, { maintenance: ['node-2'] }], [3000]);
+  expect(alerts.slice(5)).toEqual(['6000 resolved host/node-2']);
+});
+
+it('a failover that begins before its host’s failure is detected doesn’t count as flapping', () => {
+  const { alerts } = play(...repeated(2, [60, { mysql: 2 }], [240]), [20, { mysql: 2 }], [280, off], [60]);
+  expect(alerts.at(-1)).toMatch(/^930 resolved/);
+});
+
+it('an application’s recovery is sent promptly, also at the third host failure of an incident', () => {
+  const failures = ['node-1', 'node-2', 'node-3'].flatMap((host): Phase[] => [
+    [100, { ...behind, off: [host] }, { stopped: { shop: host } }],
+    [300, { ...behind, off: [host] }],
+    [200, behind],
+  ]);
+  const { sent } = play(...failures);
+  const recoveries = sent.filter(
+    ({ applications }, index) => !applications?.affected.length && sent[index - 1]?.applications?.affected.length,
+  );
+  expect(recoveries.map(({ at }) => (at / 1000) % 600 <= 100 + 90)).toEqual([true, true, true]);
+});
+
 it('planned restarts don’t count as flapping', () => {
   const restarts = repeated(4, [60, off, during('restart-hosts', 'node-2')], [60]);
   expect(play(...restarts, [60, off], [60]).alerts).toEqual(['495 opened host/node-2', '570 resolved host/node-2']);

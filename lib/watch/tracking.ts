@@ -39,7 +39,7 @@ export function alignWithClock(tracking: Tracking, now: number, stepMs = 0): Tra
     })),
     incidents: incidents.map((one) => ({
       ...shift(one, 'since', 'endedAt'),
-      last: one.last && shift(one.last, 'at', 'worseSince', 'betterSince'),
+      last: one.last && shift(one.last, 'at', 'worseSince', 'betterSince', 'revertedAt'),
     })),
     history: Object.fromEntries(Object.entries(history).map(([id, all]) => [id, all.map((one) => shift(one, 'at'))])),
   };

@@ -23,6 +23,8 @@ export type LastMessage = {
   updates: number;
   worseSince?: number;
   betterSince?: number;
+  /** The last time that an improvement ended before it was reported. The state wasn't quiet until then. */
+  revertedAt?: number;
   /** The IDs that were reported as flapping. */
   flapping?: string[];
   /** How often the recovery of each application component was reported. */
@@ -39,7 +41,8 @@ const endMinutes = 0.75;
 /** Further recoveries of a component are throttled, because it is probably in a crash loop. */
 const promptRecoveries = 2;
 
-const recentUpdates = ({ at, updates }: LastMessage, now: number): number => (now - at < quietMs ? updates : 0);
+const recentUpdates = ({ at, revertedAt = at, updates }: LastMessage, now: number): number =>
+  now - revertedAt < quietMs ? updates : 0;
 
 type Present = {
   levels: Levels;
@@ -63,6 +66,7 @@ export function nextUpdate(before: LastMessage, { levels, due, known, flapping, 
     ...before,
     worseSince: worse.length > 0 ? (before.worseSince ?? now) : undefined,
     betterSince: better.length > 0 ? (before.betterSince ?? now) : undefined,
+    revertedAt: better.length === 0 && before.betterSince !== undefined ? now : before.revertedAt,
   };
   const updates = recentUpdates(last, now);
   const lasted = (since: number | undefined, minutes: number) =>
@@ -93,7 +97,9 @@ export function afterMessage(
   now: number,
 ): LastMessage {
   const updates = before ? recentUpdates(before, now) + 1 : 0;
-  const recoveries = updates > 1 ? { ...before?.recoveries } : {};
+  // A component that a new outage stops isn't in a crash loop.
+  const newOutage = Object.keys(levels).some((id) => levels[id] === level.critical && !before?.levels[id]);
+  const recoveries = updates > 1 && !newOutage ? { ...before?.recoveries } : {};
   for (const [id, was] of Object.entries(before?.levels ?? {}))
     if (id.startsWith(componentPrefix) && (levels[id] ?? 0) < was) recoveries[id] = (recoveries[id] ?? 0) + 1;
   return { at: now, levels, updates, flapping, recoveries };
