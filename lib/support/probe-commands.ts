@@ -7,11 +7,14 @@ import { json } from './collection';
  */
 const inLine = [
   // The kubelet's structured fields, as text and as JSON.
-  /\b(?:cmd|command|execCommand)(?:=|\\*":(?=\[))/,
+  /\b(?:cmd|command|execCommand)(?:=|\\*": ?(?=[["\\]))/,
   // Probe timeouts, in the kubelet's log and in events.
   /\bcommand (?:timed out: )?(?=\\*["'])/,
   // containerd, CRI-O and older kubelets.
   /\bwith command (?=\[)|\bCmd:(?=\[)|\bExecSync \w+ (?=')/,
+  // runc and crun quote a program that they can't find, which is often a whole command line.
+  /\bexec: (?=\\*")|\bexecutable file (?=`)/,
+  /\bCommand: (?=\[)|\bexec (?=\[)/,
   /\blifecycle hook (?=\()/,
   // A container or probe that is printed whole.
   /\bExecAction(?=\{)/,
