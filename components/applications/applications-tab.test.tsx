@@ -90,6 +90,11 @@ test('shows an application’s verdict above its components, even if the search 
   expect(html).not.toContain('<b>db<');
 });
 
+test('names a dependency that is turned off', async () => {
+  const html = await renderSamples([inRainbond('web', ['db']), inRainbond('db', [], { on: [] })]);
+  expect(html).toContain('Dependency turned off: db');
+});
+
 test.each<[Sample, boolean]>([
   [{}, true],
   [{ volume: { storageClassName: 'nfs-client' } }, false],

@@ -30,6 +30,9 @@ export function ComponentRow(props: Props) {
       <td>
         <State of={stateGlyphs[state]} label={t(`states.${state}`)} />
         {blockedBy && <div>{t('blocked', { name: blockedBy.name })}</div>}
+        {row.stoppedDependencies.length > 0 && (
+          <div>{t('stoppedDependencies', { names: shortList(row.stoppedDependencies) })}</div>
+        )}
         {state !== 'off' && <div>{t('ready', { ready, replicas })}</div>}
         {found && <div>{found === 'NodeLost' ? t('hostLost') : <Mono>{found}</Mono>}</div>}
         <div className="minor">{shortList(hosts)}</div>

@@ -77,6 +77,8 @@ export type Component = ComponentName & {
   state: ComponentState;
   /** The IDs of its direct dependencies in Rainbond, without those that are missing or turned off. */
   dependsOn: string[];
+  /** The names of its direct dependencies that are turned off. That is deliberate, so it changes no verdict. */
+  stoppedDependencies: string[];
   /** A direct or indirect dependency that is down now. */
   blockedBy: Cause | null;
   /** Why a replica isn't ready, as Kubernetes reports it, such as `CrashLoopBackOff` or `NodeLost`; '' otherwise. */

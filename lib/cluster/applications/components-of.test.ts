@@ -270,6 +270,16 @@ describe('dependencies', () => {
     expect(moved(false)).toEqual([]);
   });
 
+  const crashing = { ...away, crashing: true };
+  test.each([
+    ['a chain', inRainbond('db', [], crashing)],
+    ['a cycle', inRainbond('db', ['web'])],
+  ])('names the root cause when a component in %s crashes without its database', (_name, root) => {
+    const samples = [inRainbond('web', ['api'], away), inRainbond('api', ['db'], crashing), root];
+    const causes = list(samples, { lost: ['node-1'] }).map(({ name, blockedBy }) => [name, blockedBy?.name ?? null]);
+    expect(Object.fromEntries(causes)).toEqual({ db: null, api: 'db', web: 'db' });
+  });
+
   test('an outage passes along a cycle of 2,000 components', () => {
     const samples = chainedSamples(2000, two).map((sample, index) => ({ ...sample, crashing: index === 0 }));
     expect(list(samples).filter(({ blockedBy }) => blockedBy?.id === 'shop/Deployment/service-0')).toHaveLength(1999);
@@ -288,6 +298,11 @@ const settings: [string, string, Sample][] = [
   ['SQLite', 'stateless-database', renamed({ env: [{ name: 'DB', value: '/data/app.db' }] })],
   ['MySQL without a volume', 'stateless-database', { container: { image: 'mysql:8' } }],
   ['a database’s client', '', renamed({ env: [{ name: 'MYSQL_HOST', value: 'mysql.db' }] })],
+  ['a server named after its database', '', renamed({ image: 'zabbix/zabbix-web-nginx-mysql', ports: [{ containerPort: 8080 }] })],
+  ['a renamed database', 'stateless-database', renamed({ image: 'goodrain.me/a-b-qdrant', ports: [{ containerPort: 6333 }] })],
+  ['a database on another port', 'stateless-database', renamed({ image: 'mysql', ports: [{ containerPort: 13306 }] })],
+  ...['mongodb/mongodb-community-server', 'bitnami/mariadb-galera', 'centos/mysql-57-centos7', 'percona/percona-xtradb-cluster', 'dm8_single', 'pingcap/tikv']
+    .map((image): [string, string, Sample] => [image, 'stateless-database', renamed({ image })]),
   ['an exporter', '', renamed({ image: 'postgres-exporter' })],
   ['a cache', '', { container: { image: 'redis', ports: [{ containerPort: 6379 }] } }],
   ['a stateful database', '', { kind: 'StatefulSet', volume: onLonghorn, container: { image: 'postgres' } }],

@@ -72,6 +72,7 @@ export function componentsOf(plan: Plan, readings: ApplicationReadings): Compone
     const own = current.find(({ node, found }) => found && (!node || readyNodes.has(node)))?.found;
     const found = own ?? (hosts.some((host) => !readyNodes.has(host)) ? 'NodeLost' : '');
     const id = idOf(namespace, workload);
+    const dependencies = dependenciesOf(workload);
     const component: Component = {
       id,
       applicationId: applicationIdOf(workload) ?? id,
@@ -80,7 +81,10 @@ export function componentsOf(plan: Plan, readings: ApplicationReadings): Compone
       kind,
       name,
       state: stateOf(ready.length, replicas),
-      dependsOn: dependenciesOf(workload),
+      dependsOn: dependencies.filter((other) => other.replicas > 0).map((other) => idOf(other.namespace, other)),
+      stoppedDependencies: dependencies
+        .filter((other) => other.replicas === 0)
+        .map((other) => nameOf(other, names).component),
       blockedBy: null,
       found: ready.length < replicas ? found : '',
       ready: ready.length,
@@ -112,17 +116,13 @@ export function componentsOf(plan: Plan, readings: ApplicationReadings): Compone
   );
 }
 
-/** Returns a lookup of a workload's direct dependencies. Workloads that are turned off take no part. */
-function dependencyLookup(workloads: Workload[]): (workload: Workload) => string[] {
-  const byService = Map.groupBy(
-    workloads.filter(({ replicas }) => replicas > 0),
-    ({ labels, podLabels }) => labels.service_id ?? podLabels.service_id,
-  );
+/** Returns a lookup of a workload's direct dependencies. A workload that is turned off has none. */
+function dependencyLookup(workloads: Workload[]): (workload: Workload) => Workload[] {
+  const byService = Map.groupBy(workloads, ({ labels, podLabels }) => labels.service_id ?? podLabels.service_id);
   return (workload) =>
     [...new Set(workload.replicas > 0 ? workload.pods.flatMap(({ dependencies }) => dependencies) : [])]
       .flatMap((service) => byService.get(service) ?? [])
-      .filter((other) => other !== workload)
-      .map((other) => idOf(other.namespace, other));
+      .filter((other) => other !== workload);
 }
 
 function stateOf(ready: number, replicas: number): Component['state'] {

@@ -42,11 +42,7 @@ export function withDependencies(
   const needed = new Set(components.flatMap(({ dependsOn }) => dependsOn));
   const dependencies = components.filter(({ id }) => needed.has(id));
 
-  // A lost host comes before a crash, which may be its consequence.
-  const down = dependencies
-    .filter(({ state }) => state === 'down')
-    .sort((a, b) => Number(b.found === 'NodeLost') - Number(a.found === 'NodeLost'));
-  const blocked = spread(down.map((component) => ({ component })));
+  const blocked = rootCauses(dependencies, spread);
 
   const outages = dependencies
     .flatMap((component) => internalLosses(component).map((loss) => ({ ...loss, ...outageOf(loss), component })))
@@ -71,6 +67,21 @@ export function withDependencies(
       losses: mergeLosses([...own, ...worse]),
     };
   });
+}
+
+/** Maps each component with a dependency that is down now to the component at which the outage begins. */
+function rootCauses(dependencies: Component[], spread: ReturnType<typeof outageSpreader>) {
+  const down = dependencies.filter(({ state }) => state === 'down').map((component) => ({ component }));
+  const dependents = spread(down);
+  // A crash may be the consequence of a lost host, or of a dependency's outage.
+  const rank = (component: Component) => (component.found === 'NodeLost' ? 0 : 2) + Number(dependents.has(component));
+  const causes = spread(down.sort((a, b) => rank(a.component) - rank(b.component)));
+  // Members of a cycle would name each other.
+  for (const { component } of down) {
+    const cause = causes.get(component)?.component;
+    if (cause && causes.get(cause)?.component === component) causes.delete(component);
+  }
+  return causes;
 }
 
 /** A component's clients share its downtime, but not its loss of data. */

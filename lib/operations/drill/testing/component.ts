@@ -9,7 +9,7 @@ export const sampleComponentOnHost = (
 ): Component => ({
   ...{ id: `team/Deployment/${name}`, namespace: 'team', kind: 'Deployment', name },
   ...{ team: 'team', application: '', component: name, applicationId: `team/Deployment/${name}` },
-  ...{ dependsOn: [], blockedBy: null, storesData: false, fromRainbond: false, warnings: [] },
+  ...{ dependsOn: [], stoppedDependencies: [], blockedBy: null, storesData: false, fromRainbond: false, warnings: [] },
   ...{ state: 'running', found: '', ready: 1, replicas: 1, hosts: [host], claims: [], urls: [], pinnedBy: [] },
   losses: [{ hosts: [host], outcome: 'returns', seconds: 59, reasons: ['one-replica'], ...loss }],
   ...more,
