@@ -37,3 +37,17 @@ it('does not shadow the caller’s variables', () => {
   const own = 'state=a seconds=b what=c until=d said=e\nsees() { [ "$state$seconds$what$until$said" = abcde ]; }';
   expect(run(`${own}\nwait_for 0 them sees`).status).toBe(0);
 });
+
+it.each([
+  { timeout: 600, check: 0, pause: 1 },
+  { timeout: 600, check: 3, pause: 3 },
+  { timeout: 600, check: 20, pause: 5 },
+  { timeout: 120, check: 20, pause: 1 },
+])('a wait of $timeout s pauses $pause s after a check of $check s', ({ timeout, check, pause }) => {
+  // Once unset, SECONDS is an ordinary variable. The check runs in a subshell, so it advances the clock with a signal.
+  const clock = `unset SECONDS; SECONDS=0
+trap 'SECONDS=$((SECONDS + ${check}))' USR1
+sleep() { paused=$1; SECONDS=$((SECONDS + 10)); }
+check() { kill -USR1 $$; [ "$SECONDS" -ge 60 ]; }`;
+  expect(run(`${clock}\nwait_for ${timeout} it check; echo "$paused"`).stdout).toBe(`${pause}\n`);
+});
