@@ -3,21 +3,24 @@
 : "${needed_components?names that must exist, separated by spaces}"
 : "${idle_components?names that never get pods}"
 
-components() { # NAME WANTED READY CONDITION
-  kubectl -n rbd-system get rbdcomponents.rainbond.io -o 'go-template={{range .items}}{{$ready := "Unknown"}}{{$have := 0}}{{$wanted := 1}}{{with .spec.replicas}}{{$wanted = .}}{{end}}{{with .status}}{{with .replicas}}{{$wanted = .}}{{end}}{{with .readyReplicas}}{{$have = .}}{{end}}{{range .conditions}}{{if eq .type "Ready"}}{{$ready = .status}}{{end}}{{end}}{{end}}{{.metadata.name}} {{$wanted}} {{$have}} {{$ready}}{{"\n"}}{{end}}'
+# One kubectl call, because each takes seconds on a host that is starting Rainbond. Prints these rows:
+#   RbdComponent NAME WANTED READY CONDITION
+#   Pod NAME READY
+#   Deployment NAME GENERATION OBSERVED-GENERATION UPDATED ALL
+component_objects() { # RESOURCES
+  kubectl -n rbd-system get "$1" -o 'go-template={{range .items}}
+{{- if eq .kind "RbdComponent"}}{{$ready := "Unknown"}}{{$have := 0}}{{$wanted := 1}}{{with .spec.replicas}}{{$wanted = .}}{{end}}{{with .status}}{{with .replicas}}{{$wanted = .}}{{end}}{{with .readyReplicas}}{{$have = .}}{{end}}{{range .conditions}}{{if eq .type "Ready"}}{{$ready = .status}}{{end}}{{end}}{{end}}{{.kind}} {{.metadata.name}} {{$wanted}} {{$have}} {{$ready}}{{"\n"}}
+{{- else if eq .kind "Pod"}}{{if not .metadata.deletionTimestamp}}{{$ready := "False"}}{{range .status.conditions}}{{if eq .type "Ready"}}{{$ready = .status}}{{end}}{{end}}{{if ne .status.phase "Succeeded"}}{{.kind}} {{.metadata.name}} {{$ready}}{{"\n"}}{{end}}{{end}}
+{{- else}}{{$new := 0}}{{$all := 0}}{{$seen := 0}}{{with .status}}{{with .updatedReplicas}}{{$new = .}}{{end}}{{with .replicas}}{{$all = .}}{{end}}{{with .observedGeneration}}{{$seen = .}}{{end}}{{end}}{{.kind}} {{.metadata.name}} {{.metadata.generation}} {{$seen}} {{$new}} {{$all}}{{"\n"}}
+{{- end}}{{end}}'
 }
-ready_pods() { # NAME READY of each pod
-  kubectl -n rbd-system get pods -o 'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{$ready := "False"}}{{range .status.conditions}}{{if eq .type "Ready"}}{{$ready = .status}}{{end}}{{end}}{{if ne .status.phase "Succeeded"}}{{.metadata.name}} {{$ready}}{{"\n"}}{{end}}{{end}}{{end}}'
-}
-replaced() { # prints the Deployments whose rollout is incomplete
-  kubectl -n rbd-system get deployments.apps -o 'go-template={{range .items}}{{$new := 0}}{{$all := 0}}{{$seen := 0}}{{with .status}}{{with .updatedReplicas}}{{$new = .}}{{end}}{{with .replicas}}{{$all = .}}{{end}}{{with .observedGeneration}}{{$seen = .}}{{end}}{{end}}{{.metadata.name}} {{.metadata.generation}} {{$seen}} {{$new}} {{$all}}{{"\n"}}{{end}}' |
-    awk '$2 != $3 || $4 != $5 { print $1 }'
-}
+components() { component_objects rbdcomponents.rainbond.io | cut -d ' ' -f 2-; }
 components_ready() {
-  local all pods name wanted have ready pods_ready old missing='' idle=" $idle_components "
-  pods=$(ready_pods) || { echo 'The API server is not responding'; return 1; }
-  old=$(replaced) || { echo 'The API server is not responding'; return 1; }
-  all=$(components) || { echo 'The API server is not responding, or the RbdComponent CRD is missing'; return 1; }
+  local objects all pods name wanted have ready pods_ready old missing='' idle=" $idle_components "
+  objects=$(component_objects pods,deployments.apps,rbdcomponents.rainbond.io) || { echo 'The API server is not responding, or the RbdComponent CRD is missing'; return 1; }
+  pods=$(sed -n 's/^Pod //p' <<< "$objects")
+  old=$(awk '$1 == "Deployment" && ($3 != $4 || $5 != $6) { print $2 }' <<< "$objects")
+  all=$(sed -n 's/^RbdComponent //p' <<< "$objects")
   for name in $needed_components; do
     case $'\n'$all in *$'\n'"$name "*) ;; *) missing="$missing $name (not created yet)" ;; esac
   done
