@@ -7,6 +7,7 @@ region_api() (
   set +E
   work=$(umask 077; mktemp -d /run/slipway-region.XXXXXX) || exit 1
   trap 'rm -rf -- "$work"' EXIT
+  load_region_config || exit 1
   for name in client.pem client.key.pem; do region_file "$name" > "$work/$name" || { echo "region-config has no $name"; exit 1; }; done
   wanted=$(kubectl -n rbd-system get secret rbd-api-server-cert -o 'jsonpath={.data.server\.pem}' | base64 -d | fingerprint) || { echo 'Secret rbd-system/rbd-api-server-cert has no certificate server.pem'; exit 1; }
   said=$(timeout 8 openssl s_client -connect "$region_address" -cert "$work/client.pem" -key "$work/client.key.pem" </dev/null 2>&1 | tr -d '\000') || true

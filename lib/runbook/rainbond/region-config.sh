@@ -3,11 +3,18 @@
 : "${region_texts?its text keys, separated by spaces}"
 : "${region_certificates?its binary keys}"
 
-region_text() { kubectl -n rbd-system get configmap region-config -o "go-template={{with .data}}{{with index . \"$1\"}}{{.}}{{end}}{{end}}"; }
-region_file() { kubectl -n rbd-system get configmap region-config -o "go-template={{with .binaryData}}{{with index . \"$1\"}}{{.}}{{end}}{{end}}" | base64 -d; }
+# Reads all keys with one kubectl call, for `region_text` and `region_file`.
+load_region_config() {
+  region_config=$(kubectl -n rbd-system get configmap region-config -o 'go-template={{range $key, $value := .data}}text:{{$key}} {{$value}}{{"\n"}}{{end}}{{range $key, $value := .binaryData}}file:{{$key}} {{$value}}{{"\n"}}{{end}}') ||
+    { echo 'ConfigMap rbd-system/region-config not found'; return 1; }
+}
+# A here-string could write the private key to a temporary file.
+region_value() { printf '%s\n' "$region_config" | sed -n "s/^$1 //p"; }
+region_text() { region_value "text:$1"; }
+region_file() { region_value "file:$1" | base64 -d; }
 region_complete() {
   local name
-  kubectl -n rbd-system get configmap region-config -o name >/dev/null 2>&1 || { echo 'ConfigMap rbd-system/region-config not found'; return 1; }
+  load_region_config 2>/dev/null || return 1
   for name in $region_texts; do [ -n "$(region_text "$name")" ] || { echo "region-config has no $name"; return 1; }; done
   for name in $region_certificates; do
     case $(region_file "$name" | head -c 11) in -----BEGIN*) ;; *) echo "region-config has no $name"; return 1 ;; esac

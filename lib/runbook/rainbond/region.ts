@@ -37,6 +37,7 @@ wait_for 300 'region-config' region_complete${
       domainSuffix === ''
         ? ''
         : `
+load_region_config
 if [ "$(region_text defaultDomainSuffix)" != ${domainSuffix} ]; then
   # The operator writes this only once, so a console would import an outdated domain.
   echo 'region-config was created before the domain was set: changing defaultDomainSuffix to ${domainSuffix}'
@@ -52,6 +53,7 @@ echo "Region API: $(region_text apiAddress); application domain: $(region_text d
         id: regionConfigOutput,
         secret: true,
         read: `${regionFunctions}
+load_region_config >&2 || exit 1
 for name in ${texts.join(' ')}; do printf '%s: %s\\n' "$name" "$(region_text "$name")"; done
 for name in ${certificates.join(' ')}; do printf '%s: |\\n' "$name"; region_file "$name" | sed 's/^/  /'; done`,
       },

@@ -155,7 +155,7 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
     const at = `/api/v1${ns}/configmaps`;
     relist(at, [{ ...map, data, binaryData }]);
     expect(await run(`${regionFunctions}\nregion_complete`)).toEqual({ code: 0, out: '' });
-    expect(await run(`${regionFunctions}\nregion_file ca.pem`)).toMatchObject({
+    expect(await run(`${regionFunctions}\nload_region_config\nregion_file ca.pem`)).toMatchObject({
       out: expect.stringMatching(/^-----BEGIN/),
     });
     relist(at, [{ ...map, data, binaryData: { 'client.pem': certificate, 'ca.pem': certificate } }]);
