@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { type Plan, rainbondSchema, registrySchema, storageSchema } from '@/lib/plan/schema';
 import { inOrder } from '../export-shell';
@@ -6,6 +6,7 @@ import { withoutMilestones } from '../milestones';
 import { rainbondSharedClaims } from './claims';
 import { rainbondSteps } from './steps';
 import { planWith, targetOf } from './testing';
+import { apiForKubectl, hasKubectl, runWithKubectl } from './testing/kubectl';
 
 const rainbond = (change: object = {}) => rainbondSchema.parse({ kind: '6.x', sharedVolumes: true, ...change });
 const storage = storageSchema.parse({ kind: 'storage-class', name: 'shared' });
@@ -48,4 +49,16 @@ test('creates claims before installing the chart, so the operator reuses them', 
   const order = inOrder(steps).map(({ action }) => action);
   const wanted = ['rainbond-namespace', 'rainbond-claims', 'rainbond-helm'];
   expect(order.filter((action) => wanted.includes(action))).toEqual(wanted);
+});
+
+test.skipIf(!hasKubectl)('verifies that every claim exists', async () => {
+  const api = await apiForKubectl();
+  onTestFinished(() => api.close());
+  const verify = (claims: object[]) => {
+    api.relist('/api/v1/namespaces/rbd-system/persistentvolumeclaims', claims);
+    return runWithKubectl(api, rainbondSharedClaims(targetWith())?.verify.replace(/^export PATH.*\n/, '') ?? '');
+  };
+  const two = [claim('rbd-hub', '1Gi'), packages];
+  expect(await verify(two)).toEqual({ code: 1, out: 'PersistentVolumeClaim rbd-system/rbd-app-ui-data not found\n' });
+  expect((await verify([...two, claim('rbd-app-ui-data', '1Gi')])).code).toBe(0);
 });

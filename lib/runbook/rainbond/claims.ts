@@ -34,9 +34,10 @@ export function rainbondSharedClaims(target: RainbondTarget): Step | null {
   const path = '/run/slipway/rainbond-claims/claims.yaml';
   const names = wanted.map(({ name }) => name).join(' ');
   const there = `there() {
-  local name
+  local name found
+  found=$(kubectl -n ${namespace} get persistentvolumeclaims ${names} --ignore-not-found -o name) || return 1
   for name in ${names}; do
-    [ -n "$(kubectl -n ${namespace} get persistentvolumeclaims "$name" --ignore-not-found -o name)" ] || { echo "PersistentVolumeClaim ${namespace}/$name not found"; return 1; }
+    grep -qxF "persistentvolumeclaim/$name" <<< "$found" || { echo "PersistentVolumeClaim ${namespace}/$name not found"; return 1; }
   done
 }`;
   return clusterStep(target, {
