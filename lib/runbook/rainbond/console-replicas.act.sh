@@ -4,6 +4,8 @@
 . lib/runbook/rainbond/console-replicas.sh
 . lib/runbook/wait-for.sh
 kubectl -n rbd-system patch rbdcomponents.rainbond.io rbd-app-ui --type merge -p '{"spec":{"replicas":'"$wanted_replicas"'}}'
+# If the operator reverts the change, it does so within one reconciliation. The pods start meanwhile.
+sleep 20
 wait_for 600 'the console replicas' all_ready
 for try in 1 2 3; do
   said=$(spread) && break
@@ -12,4 +14,3 @@ for try in 1 2 3; do
   sleep 5
   wait_for 300 'the console replicas' all_ready
 done
-spread

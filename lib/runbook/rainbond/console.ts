@@ -35,9 +35,6 @@ spread >/dev/null 2>&1 || exit 1`,
     act: scriptFile('lib/runbook/rainbond/console-replicas.act.sh', { wanted_replicas: replicas, wanted_hosts: hosts }),
     verify: `${state}
 spread || exit 1
-# If the operator reverts the change, it does so within one reconciliation.
-sleep 20
-spread || exit 1
 echo '${replicas} console replicas are running on ${hosts === 1 ? 'the host that has their volume' : `at least ${hosts} hosts`}, and the replica count is stable'`,
     deadlineSeconds: { act: 1800, verify: 300 },
     estimateSeconds: 60,

@@ -107,11 +107,7 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
   const consoleObserve = () => {
     const { rainbond } = targetOf(planWith());
     const target = targetOf(planWith({ rainbond: { ...rainbond, consoleReplicas: 2 } }));
-    const script =
-      rainbondConsole(target)
-        ?.verify.replace(/^export PATH.*\n/, '')
-        .replace(/sleep 20/, 'true') ?? '';
-    return run(script);
+    return run(rainbondConsole(target)?.verify.replace(/^export PATH.*\n/, '') ?? '');
   };
 
   test('accepts Rainbond console replicas on two hosts', async () => {
