@@ -131,3 +131,12 @@ served_over_https`;
   );
   expect(result).toEqual({ code, out: expect.stringContaining(says) });
 });
+
+test.each([true, false])('only steps that use the console wait for its replicas (setup: %s)', (setUpConsole) => {
+  const steps = rainbondSteps(targetWith({ setUpConsole, consoleReplicas: 2 }));
+  const waits = (step: string): boolean =>
+    step.startsWith('rainbond-console/') || (steps.find(({ id }) => id === step)?.needs.some(waits) ?? false);
+  const waiting = steps.filter(({ needs }) => needs.some(waits)).map(({ action }) => action);
+  const last = ['rainbond-webhooks', 'rainbond-test-application', 'rainbond-ready'];
+  expect(waiting).toEqual([...(setUpConsole ? added : []), ...last]);
+});

@@ -28,7 +28,7 @@ export const passwordFile = (action: string): StepFile =>
  * Updates this cluster's row in the Rainbond console's database with the plan's address and domain, and the certificate
  * that `rainbond-region-api` tested.
  */
-function registerRegion(target: RainbondTarget): Step {
+function registerRegion(target: RainbondTarget, needs: string[]): Step {
   const functions = scriptFile('lib/runbook/rainbond/register-region.sh', {
     entry: target.entryAddress,
     suffix: target.domainSuffix,
@@ -36,7 +36,7 @@ function registerRegion(target: RainbondTarget): Step {
   return clusterStep(target, {
     action: 'rainbond-register-region',
     phase: 'proof',
-    needs: [stepId('rainbond-region-api', { name: target.runner.host })],
+    needs: [stepId('rainbond-region-api', { name: target.runner.host }), ...needs],
     observe: `${functions}
 [ -n "$(kubectl -n rbd-system get configmap slipway-rainbond-region --ignore-not-found -o name)" ] || exit 1
 region_registered >/dev/null 2>&1 || exit 1`,
@@ -92,8 +92,8 @@ if [ "$state" = created ]; then echo ${administratorName}; else echo ${noAdminis
  * Registers the region first, because account registration fails without it. The test application depends on the last
  * step.
  */
-export function consoleSetupSteps(target: RainbondTarget, entryAnswers: string[]): Step[] {
+export function consoleSetupSteps(target: RainbondTarget, needs: string[]): Step[] {
   if (!setsUpConsole(target.plan)) return [];
-  const region = registerRegion(target);
-  return [region, createAdministrator(target, [region.id, ...entryAnswers])];
+  const region = registerRegion(target, needs);
+  return [region, createAdministrator(target, [region.id])];
 }

@@ -1,7 +1,6 @@
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
 import { scriptFile } from '@/lib/text/script-file';
 import type { Step } from '../runbook';
-import { stepId } from '../step';
 import { clusterStep } from './cluster-step';
 import type { RainbondTarget } from './target';
 
@@ -15,7 +14,7 @@ export function consoleCanSpread({ plan, rainbond }: RainbondTarget): boolean {
  * Scales up the Rainbond console, which the charts fix at one replica. Waits until the first is Ready, because it
  * creates the database tables. The operator sets no anti-affinity, so a pod is recreated while all are on one host.
  */
-export function rainbondConsole(target: RainbondTarget): Step | null {
+export function rainbondConsole(target: RainbondTarget, needs: string[]): Step | null {
   const { rainbond } = target;
   if (!rainbond.console || rainbond.consoleReplicas < 2) return null;
   const replicas = rainbond.consoleReplicas;
@@ -29,7 +28,8 @@ export function rainbondConsole(target: RainbondTarget): Step | null {
   return clusterStep(target, {
     action: 'rainbond-console',
     phase: 'rainbond',
-    needs: [stepId('rainbond-components', { name: target.runner.host })],
+    needs,
+    reaches: ['platform-ready'],
     observe: `${state}
 spread >/dev/null 2>&1 || exit 1`,
     act: scriptFile('lib/runbook/rainbond/console-replicas.act.sh', { wanted_replicas: replicas, wanted_hosts: hosts }),

@@ -107,7 +107,7 @@ describe.skipIf(!hasKubectl)('scripts that query the Kubernetes API', () => {
   const consoleObserve = () => {
     const { rainbond } = targetOf(planWith());
     const target = targetOf(planWith({ rainbond: { ...rainbond, consoleReplicas: 2 } }));
-    return run(rainbondConsole(target)?.verify.replace(/^export PATH.*\n/, '') ?? '');
+    return run(rainbondConsole(target, [])?.verify.replace(/^export PATH.*\n/, '') ?? '');
   };
 
   test('accepts Rainbond console replicas on two hosts', async () => {

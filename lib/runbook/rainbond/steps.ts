@@ -90,10 +90,9 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
       ? []
       : target.nodes.flatMap((node) => existingRegistryTrust(target, node) ?? []);
   const suffix = rainbondDomainSuffixStep(target);
-  const consoleStep = rainbondConsole(target);
   const packages = rainbondPackages(target);
   const running = [
-    stepId(consoleStep ? 'rainbond-console' : 'rainbond-components', { name: host }),
+    stepId('rainbond-components', { name: host }),
     ...(packages ? [packages.id] : []),
     ...after('entry-ready'),
   ];
@@ -101,9 +100,13 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
   const made = gateways ? [...running, gateways.id] : running;
   const entryAnswers = [stepId('rainbond-entry-ports', { name: host })];
   const registryProof = rainbondRegistryTestStep(target, [...entryAnswers, ...trusts.map(({ id }) => id)]);
-  const setup = consoleSetupSteps(target, entryAnswers);
-  const https = rainbondConsoleHttps(target, setup.length > 0 ? setup.map(({ id }) => id) : entryAnswers);
-  const webhooks = rainbondWebhooks(target, setup.length > 0 ? setup.map(({ id }) => id) : entryAnswers);
+  // The console scales up during the tests that don't use it, but after gateway restarts, which can move a virtual IP.
+  const consoleStep = rainbondConsole(target, made);
+  const consoleRuns = consoleStep ? [...entryAnswers, consoleStep.id] : entryAnswers;
+  const setup = consoleSetupSteps(target, consoleRuns);
+  const consoleReady = setup.length > 0 ? setup.map(({ id }) => id) : consoleRuns;
+  const https = rainbondConsoleHttps(target, consoleReady);
+  const webhooks = rainbondWebhooks(target, consoleReady);
   const proofs = [
     rainbondRegionConfig(target, made),
     rainbondRegionApi(target),
@@ -114,10 +117,7 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
     ...(https ? [https] : []),
     ...(webhooks ? [webhooks] : []),
     // These tests share a namespace, so they run in sequence.
-    rainbondTestApplication(target, [
-      ...(registryProof ? [registryProof.id] : entryAnswers),
-      ...setup.slice(-1).map(({ id }) => id),
-    ]),
+    rainbondTestApplication(target, registryProof ? [registryProof.id, ...consoleReady] : consoleReady),
   ];
   const caches = buildCacheSteps(target);
   return [
@@ -127,9 +127,9 @@ export function rainbondSteps(target: RainbondTarget): Step[] {
     rainbondHelm(target, [...target.needs, ...prepared.map(({ id }) => id), ...imageStepIds(target)]),
     ...(suffix ? [suffix] : []),
     rainbondComponents(target),
-    ...(consoleStep ? [consoleStep] : []),
     ...(packages ? [packages] : []),
     ...(gateways ? [gateways] : []),
+    ...(consoleStep ? [consoleStep] : []),
     ...caches,
     ...proofs,
     rainbondReady(
