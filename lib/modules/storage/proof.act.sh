@@ -5,6 +5,7 @@
 : "${storage_class?the StorageClass to test}"
 : "${fallback_image?used where the nodes share no image with a shell}"
 : "${first_mount_seconds?how long the writer may wait for its volume}"
+: "${await_cleanup?true, or false if a later step waits for the deletion}"
 
 . lib/runbook/probe-image.sh
 . lib/runbook/wait-for.sh
@@ -50,4 +51,4 @@ while read -r node; do
   echo "Test file written on $writer and read on $node"
 done <<< "$readers"
 kubectl -n slipway-storage create configmap slipway-storage-proved --from-literal=key="$(proof_key)" --dry-run=client -o yaml | kubectl apply -f - >/dev/null
-remove true
+remove "$await_cleanup"

@@ -1,7 +1,7 @@
 import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import type { Step } from '@/lib/runbook/runbook';
 import type { ServiceTarget } from '@/lib/runbook/service-target';
-import { file } from '@/lib/runbook/step';
+import { file, stepId } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import { storageNamespace } from './names';
 
@@ -64,12 +64,13 @@ spec:
  * @param needs steps that create the class
  * @param source identifies the storage backend if the class doesn't
  * @param firstMountSeconds how long the writer pod may wait for its volume
+ * @param awaitCleanup false if `storageCleanupStep` follows
  */
 export function storageTestStep(
   target: Pick<ServiceTarget, 'runner' | 'probeImage'>,
   storageClass: string,
   needs: string[],
-  { source = '', firstMountSeconds = 300 } = {},
+  { source = '', firstMountSeconds = 300, awaitCleanup = true } = {},
 ): Step {
   const name = JSON.stringify(storageClass);
   const key = `proof_key() { { kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid}{"\\n"}{end}' | sort; kubectl get storageclass ${name} -o 'jsonpath={.metadata.uid}';${source && ` echo ${source};`} } | sha256sum | cut -c1-64; }
@@ -85,7 +86,7 @@ command -v kubectl >/dev/null || exit 1
 wanted=$(proof_key 2>/dev/null) || exit 1
 [ "$(proved_for 2>/dev/null)" = "$wanted" ] || exit 1`,
     act: `${key}
-${scriptFile('lib/modules/storage/proof.act.sh', { namespace, folder, storage_class: storageClass, fallback_image: target.probeImage, first_mount_seconds: firstMountSeconds })}`,
+${scriptFile('lib/modules/storage/proof.act.sh', { namespace, folder, storage_class: storageClass, fallback_image: target.probeImage, first_mount_seconds: firstMountSeconds, await_cleanup: String(awaitCleanup) })}`,
     verify: `${key}
 [ "$(proved_for)" = "$(proof_key)" ] || { echo 'The StorageClass has not been tested on the current nodes' >&2; exit 1; }
 phase=$(kubectl get namespace ${namespace} --ignore-not-found -o 'jsonpath={.status.phase}')
@@ -93,5 +94,21 @@ phase=$(kubectl get namespace ${namespace} --ignore-not-found -o 'jsonpath={.sta
 echo 'StorageClass ${storageClass} passed the test: data written on one node is readable on the others'`,
     deadlineSeconds: { act: 900 + firstMountSeconds },
     estimateSeconds: 20,
+  });
+}
+
+/** Waits until the test volume is unmounted and its claim is deleted, without delaying steps that need the storage. */
+export function storageCleanupStep(target: Pick<ServiceTarget, 'runner'>): Step {
+  const gone = `left=$(kubectl get namespace ${namespace} --ignore-not-found -o name) || exit 1
+[ -z "$left" ] || exit 1`;
+  return clusterStep(target, {
+    action: 'storage-test-cleanup',
+    phase: 'storage',
+    needs: [stepId('nfs-proof', { name: target.runner.host })],
+    observe: gone,
+    act: `kubectl delete namespace ${namespace} --ignore-not-found`,
+    verify: `${gone}\necho 'The test pods and their claim are deleted'`,
+    deadlineSeconds: { act: 900 },
+    estimateSeconds: 15,
   });
 }

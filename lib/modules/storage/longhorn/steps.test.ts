@@ -126,6 +126,8 @@ test('Rainbond installs after the storage test and uses the class for shared cla
   expect(of('nfs-proof')?.needs).toEqual(['longhorn/node-1']);
   expect(of('longhorn')?.needs).toEqual(expect.arrayContaining(['longhorn-host/node-1', 'longhorn-host/node-3']));
   expect(of('rainbond-claims')?.needs).toContain('nfs-proof/node-1');
+  expect(of('storage-test-cleanup')?.needs).toEqual(['nfs-proof/node-1']);
+  expect(steps.flatMap(({ needs }) => needs)).not.toContain('storage-test-cleanup/node-1');
   const claims = of('rainbond-claims')?.files[0]?.content ?? '';
   expect(claims.match(/accessModes: \[ReadWriteMany\]\n {2}storageClassName: "longhorn"/g)).toHaveLength(3);
 });

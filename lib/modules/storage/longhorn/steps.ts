@@ -9,7 +9,7 @@ import { applyWithRetryScript, file, waitFor } from '@/lib/runbook/step';
 import { scriptFile } from '@/lib/text/script-file';
 import type { ModuleSettings, Steps } from '../../module';
 import { storageNamespace } from '../names';
-import { storageTestNamespace, storageTestStep } from '../proof';
+import { storageCleanupStep, storageTestNamespace, storageTestStep } from '../proof';
 import { assertValidStorageClassName, checksumAnnotation, storageClassScripts } from '../storage-class-scripts';
 import { failoverSteps } from './failover/steps';
 import { hostSteps } from './host';
@@ -130,7 +130,8 @@ const steps: Steps<'storage', 'longhorn'> = (target, storage) => {
       ...hosts,
       ...failover,
       installed,
-      storageTestStep(target, storage.storageClass, [installed.id], { firstMountSeconds: 600 }),
+      storageTestStep(target, storage.storageClass, [installed.id], { firstMountSeconds: 600, awaitCleanup: false }),
+      storageCleanupStep(target),
     ],
     namespaces: [longhornNamespace, storageNamespace, storageTestNamespace],
   };
