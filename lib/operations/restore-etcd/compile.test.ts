@@ -18,6 +18,10 @@ test('each stage finishes on all hosts before the next starts', () => {
   expect(of('restore-etcd-proof')[0]?.needs).toEqual(of('restore-etcd-start').map(({ id }) => id));
 });
 
+test('records the Kubernetes version when the API server starts, because later steps may fail', () => {
+  expect(of('restore-etcd-start').flatMap(({ outputs }) => outputs.map(({ id }) => id))).toEqual(['restored-on']);
+});
+
 test('restores all members with the same member list and token, and a bumped revision', () => {
   const members = plan.hosts.map((host) => `${host.name}=https://${internalAddressOf(host)}:2380`).join(',');
   for (const { act, files } of of('restore-etcd-prepare')) {

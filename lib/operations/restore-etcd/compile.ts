@@ -102,6 +102,12 @@ echo 'etcd is starting with the restored data'`,
     deadlineSeconds: { act: 400 },
     estimateSeconds: 15,
   }));
+  // Recorded as soon as the restore counts, because a later step may fail.
+  const version = {
+    id: restoredOnOutput,
+    secret: false,
+    read: `grep -m 1 -oE 'kube-apiserver:v[0-9.]+' ${manifests}/kube-apiserver.yaml | grep -oE 'v[0-9.]+$' || echo unknown`,
+  };
   const started = onEach('restore-etcd-start', 'restore-etcd', planes, apart ? voting : restored, (host) => {
     const own = internalAddressOf(host);
     const member = internalAddressOf(apart ? (hosts[0] ?? host) : host);
@@ -113,6 +119,7 @@ ${etcdFunctions}
 wait_for 60 etcd etcd_votes ${member}
 wait_for 60 'the API server' api_ready ${own}:6443
 etcd_votes ${member}`,
+      outputs: host.name === first.name ? [version] : [],
       deadlineSeconds: { act: 900, verify: 150 },
       estimateSeconds: 60,
     };
@@ -145,13 +152,6 @@ etcd_votes ${member}`,
         verify: `${waitFor}
 wait_for 90 'the Kubernetes API' kubectl get --raw /readyz
 echo 'The cluster accepts reads and writes'`,
-        outputs: [
-          {
-            id: restoredOnOutput,
-            secret: false,
-            read: `grep -m 1 -oE 'kube-apiserver:v[0-9.]+' ${manifests}/kube-apiserver.yaml | grep -oE 'v[0-9.]+$' || echo unknown`,
-          },
-        ],
         deadlineSeconds: { act: 600 },
         estimateSeconds: 15,
       }),
