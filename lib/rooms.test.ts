@@ -165,6 +165,6 @@ test('code outside modules checks a module’s traits instead of its name', () =
   const asked = new RegExp(`((kind|distribution|cni) [!=]==|case) '(${names.join('|')})'`);
   // Exempt: importers, exporters, remedies that suggest a module, samples and service-specific operations.
   const mayAsk =
-    /^lib\/(modules|plan\/(import|export|availability\/remedies)|plan\/samples|operations\/[a-z-]+-(mysql|nfs|replicas))[/.]/;
+    /^lib\/(modules|plan\/(import|export|availability\/remedies)|plan\/samples|operations\/[a-z-]+-(mysql|nfs|longhorn|replicas))[/.]/;
   expect(files.filter((file) => !mayAsk.test(file) && asked.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

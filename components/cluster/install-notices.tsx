@@ -16,6 +16,7 @@ type Props = {
 export function InstallNotices({ planId, installed, revision }: Props) {
   const t = useTranslations('cluster');
   const { number, state, uninstalledBy } = installed;
+  const shown = installed.restoredRevision ?? installed.revision;
   const button = (page: string, text: string) => (
     <Button component={Link} href={`/plans/${planId}/${page}`}>
       {text}
@@ -32,9 +33,9 @@ export function InstallNotices({ planId, installed, revision }: Props) {
           {t('unfinished.text', { number, state })}
         </Notice>
       )}
-      {revision !== installed.revision && (
+      {revision !== shown && (
         <Notice title={t('changed.title')} acts={button('review', t('changed.act'))}>
-          {t('changed.text', { installed: installed.revision, newest: revision })}
+          {t('changed.text', { installed: shown, newest: revision })}
         </Notice>
       )}
       {uninstalledBy !== null && (

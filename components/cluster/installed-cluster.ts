@@ -11,6 +11,8 @@ export type InstalledCluster = {
   /** The plan as it was installed, and its revision. */
   plan: Plan;
   revision: number;
+  /** The revision whose versions an etcd restore brought back. */
+  restoredRevision?: number;
   releases: Installed['releases'];
   /** Number of the run that later uninstalled Rainbond, if any. */
   uninstalledBy: number | null;

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { withVersions } from '@/lib/plan/releases/with-versions';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
 import { ownershipScript } from '@/lib/runs/ownership-script';
@@ -63,6 +64,16 @@ test('a name and port that an earlier release failed to apply can be reverted', 
   expect(await baselineOf(await installedBy({ plan, state: 'succeeded' }, { plan: broken, state: 'failed' }))).toEqual(
     plan,
   );
+});
+
+test('an install that fails after a storage upgrade keeps the new release', async () => {
+  const on = (storage: string) =>
+    withVersions({ ...plan, storage: { kind: 'longhorn', replicas: 3, storageClass: 'longhorn' } }, { storage });
+  const installed = await installedBy(
+    { plan: on('1.11.3'), state: 'succeeded' },
+    { plan: on('1.12.1'), state: 'failed' },
+  );
+  expect((await baselineOf(installed)).storage).toMatchObject({ release: '1.12.1' });
 });
 
 test('a pod CIDR that was never applied can be reverted even if its run succeeded', async () => {

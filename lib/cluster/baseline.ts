@@ -1,4 +1,6 @@
 import { migratePlan } from '@/lib/plan/document/migrate-plan';
+import { storageReleaseChange } from '@/lib/plan/releases/storage-release';
+import { withVersions } from '@/lib/plan/releases/with-versions';
 import type { Plan } from '@/lib/plan/schema';
 import type { Step } from '@/lib/runbook/runbook';
 import { clusterCreationRunFilter } from '@/lib/store/cluster-proof';
@@ -49,7 +51,10 @@ export async function baselineOf(installed: Installed): Promise<Plan> {
     ...plan,
     kubernetes,
     name: (withDatabase ?? plan).name,
-    storage: withStorage?.storage ?? { kind: 'none' },
+    // The storage may have been upgraded since that install.
+    storage: withStorage
+      ? withVersions(withStorage, { storage: storageReleaseChange(withStorage, plan)?.to ?? null }).storage
+      : { kind: 'none' },
     database: withDatabase?.database ?? { kind: 'built-in' },
     // Use `plan`, because it includes the Rainbond version from any later upgrade.
     rainbond: working ? plan.rainbond : { kind: 'none' },

@@ -139,6 +139,8 @@ type StorageTraits<C> = Common<C> & {
   freesPods?: true;
   /** The newest Kubernetes minor that upstream tests the installed release with. The tag of `image` shows the running release. */
   tested?(chosen: C): { name: string; release: string; image: string; kubernetes: number };
+  /** The operation that changes the setting `release` of an installed cluster. */
+  upgradedBy?: 'upgrade-longhorn';
   /** The releases that Slipway can upgrade to, oldest first, with their oldest and newest Kubernetes minor. */
   releases?: { release: string; oldestKubernetes: number; kubernetes: number }[];
   /**

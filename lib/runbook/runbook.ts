@@ -203,8 +203,8 @@ export const runbookSchema = z.object({
    * The new Rainbond chart version, and the image tag if it differs from the chart's. Recorded in the plan on success.
    */
   rainbond: z.object({ version: z.string(), installVersion: z.string() }).optional(),
-  /** The new Longhorn release. Recorded in the plan on success. */
-  longhorn: z.string().optional(),
+  /** The storage system's new release. Recorded in the plan on success. */
+  storage: z.string().optional(),
   /** Releases of containerd and the other components in an install. Later runs keep them. */
   releases: z.record(z.string(), z.string()).optional(),
   /** The new versions of containerd, runc or flannel. Recorded in the plan on success. */

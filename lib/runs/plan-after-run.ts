@@ -14,8 +14,8 @@ type Row = { planId: string; runRevision: number; revision: number; document: un
  * together. If the plan has no other edits, the new revision matches the cluster and becomes the run's revision.
  */
 export async function updatePlanAfterRun(client: PoolClient, runId: string, runbook: Runbook): Promise<void> {
-  const { removes = [], begins, components, kubernetes, rainbond, longhorn, mysqlPrimary, nfsPrimary } = runbook;
-  if (![...removes, begins, components, kubernetes, rainbond, longhorn, mysqlPrimary, nfsPrimary].some(Boolean)) return;
+  const { removes = [], begins, components, kubernetes, rainbond, storage, mysqlPrimary, nfsPrimary } = runbook;
+  if (![...removes, begins, components, kubernetes, rainbond, storage, mysqlPrimary, nfsPrimary].some(Boolean)) return;
   const { rows } = await client.query<Row>(
     `SELECT plan.id AS "planId", run.plan_revision AS "runRevision", plan.revision, revision.document, run.created_by AS by
      FROM run JOIN plan ON plan.id = run.plan_id

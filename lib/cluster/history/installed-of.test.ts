@@ -42,8 +42,8 @@ const upgrade: Run = { kind: 'upgrade-kubernetes', runbook: { kubernetes: 'v1.36
 const reinstall: Run = { ...install, document: withVersions(plan, { kubernetes: 'v1.36.1' }) };
 const rainbond: Run = { kind: 'upgrade-rainbond', runbook: { rainbond: chart('6.51.0') } };
 const patch: Run = { kind: 'patch-components', runbook: { components: { runc: '1.4.1', flannel: '0.27.1' } } };
-const longhorn: Run = { kind: 'upgrade-longhorn', runbook: { longhorn: '1.12.1' } };
-const onOldLonghorn: Run = { ...install, document: withVersions(plan, { longhorn: '1.11.3' }) };
+const longhorn: Run = { kind: 'upgrade-longhorn', runbook: { storage: '1.12.1' } };
+const onOldLonghorn: Run = { ...install, document: withVersions(plan, { storage: '1.11.3' }) };
 const storage = (release: string) => ({ plan: { storage: { release } } });
 const uninstall: Run = { kind: 'uninstall-rainbond' };
 const remove: Run = { kind: 'remove-host', runbook: { removes: ['node-3'] } };
@@ -59,7 +59,21 @@ const failed = (run: Run, ...done: string[]): Run => ({
 const [before, upgraded] = [{ kubernetes: 'v1.35.4' }, { kubernetes: 'v1.36.1' }];
 
 test.each<[string, Run[], object]>([
-  ['a rollback undoes an upgrade', [install, upgrade, restore(1)], { ...before, revision: 1 }],
+  ['a rollback undoes an upgrade', [install, upgrade, restore(1)], { ...before, restoredRevision: 1 }],
+  [
+    'runs still reach a host that was added before a rollback',
+    [{ ...install, document: { ...plan, hosts: plan.hosts.slice(0, 2) } }, upgrade, reinstall, restore(1)],
+    { ...before, hosts: 3, revision: 3 },
+  ],
+  [
+    'a restore keeps a storage release that was implied before',
+    [
+      { ...install, document: { ...plan, storage: { kind: 'longhorn' } } },
+      { ...install, document: withVersions(plan, { storage: '1.12.1' }) },
+      restore(1),
+    ],
+    storage('1.12.1'),
+  ],
   ['a rollback undoes it after another install', [install, upgrade, reinstall, restore(1)], before],
   ['a later snapshot keeps an upgrade', [install, upgrade, restore(2)], { ...upgraded, revision: 2 }],
   ['a restore on the new binaries keeps it', [install, upgrade, { ...restore(1), restoredOn: 'v1.36.1' }], upgraded],

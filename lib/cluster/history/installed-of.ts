@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { migratePlan } from '@/lib/plan/document/migrate-plan';
 import { withoutHost } from '@/lib/plan/hosts/without-host';
 import type { Component } from '@/lib/plan/releases/component-releases';
+import { storageReleaseChange } from '@/lib/plan/releases/storage-release';
 import { withVersions } from '@/lib/plan/releases/with-versions';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 import { withPrimaries } from '@/lib/plan/with-primary';
@@ -34,15 +35,20 @@ export type Installed = {
   maintenance?: string[];
   /** Hosts that left maintenance mode without getting their VRRP priority or MySQL election weight back. */
   demoted?: string[];
-  /** The latest plan revision that matches the cluster. */
+  /** The latest plan revision that was applied. Runs take hosts and credentials from it, so a restore never lowers it. */
   revision: number;
+  /** The revision whose versions an etcd restore brought back, if they differ. */
+  restoredRevision?: number;
   /** Milliseconds since the epoch. */
   startedAt: number;
   /** Null while the run is running. */
   finishedAt: number | null;
 };
 
-type Configuration = Pick<Installed, 'plan' | 'releases' | 'removed' | 'lost' | 'uninstalledBy' | 'revision'>;
+type Configuration = Pick<
+  Installed,
+  'plan' | 'releases' | 'removed' | 'lost' | 'uninstalledBy' | 'revision' | 'restoredRevision'
+>;
 
 /** The default versions at commit a7ff5b2f, whose runs didn't record component versions. Never update these values. */
 const unrecorded = { containerd: '2.3.8', runc: '1.5.3', cniPlugins: '1.9.1', flannel: '0.28.11', helm: '3.22.2' };
@@ -134,21 +140,20 @@ function apply(before: Configuration, run: PastRun): Configuration {
 
 /** Takes what etcd stores from `restored`. Hosts, their container runtime and the primaries stay as they are. */
 function afterRestore(latest: Configuration, restored: Configuration): Configuration {
-  const { kubernetes, rainbond, storage } = restored.plan;
+  const { kubernetes, rainbond } = restored.plan;
   const { flannel } = restored.releases;
   const plan = withVersions(latest.plan, {
     kubernetes: kubernetes.version,
+    storage: storageReleaseChange(latest.plan, restored.plan)?.to ?? null,
     rainbond: rainbond.kind === 'none' ? null : { version: rainbond.version, installVersion: rainbond.installVersion },
     ...(latest.plan.kubernetes.components?.flannel && { components: { flannel } }),
   });
   if (plan.rainbond.kind !== rainbond.kind) plan.rainbond = rainbond;
-  if (plan.storage.kind === 'longhorn' && storage.kind === 'longhorn' && plan.storage.release !== storage.release)
-    plan.storage = { ...plan.storage, release: storage.release };
   return {
     ...latest,
     plan,
     releases: { ...latest.releases, flannel },
     uninstalledBy: restored.uninstalledBy,
-    revision: isDeepStrictEqual(plan, latest.plan) ? latest.revision : restored.revision,
+    ...(!isDeepStrictEqual(plan, latest.plan) && { restoredRevision: restored.revision }),
   };
 }

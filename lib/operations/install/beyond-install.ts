@@ -5,9 +5,9 @@ import { HostError } from '@/lib/hosts/error';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
 import { distributionOf, lineOf } from '@/lib/modules/of-plan';
-import { releaseOf } from '@/lib/modules/storage/longhorn/release';
 import { upgradesRainbond } from '@/lib/plan/changes/changes';
 import { releaseName } from '@/lib/plan/releases/rainbond-releases';
+import { storageReleaseChange } from '@/lib/plan/releases/storage-release';
 import { isAtLeast } from '@/lib/plan/releases/version';
 import type { Plan } from '@/lib/plan/schema';
 import { inspectRainbond } from '../upgrade-rainbond/look';
@@ -37,18 +37,17 @@ export async function findRequiredUpgrade(
 ): Promise<RequiredUpgrade | null> {
   return (
     before &&
-    (otherLonghorn(before, plan) ??
+    (otherStorage(before, plan) ??
       (await otherKubernetes(planId, before, plan)) ??
       (await newerRainbond(planId, before, plan)) ??
       (await revertedRainbond(planId, before, plan)))
   );
 }
 
-/** Also applies if the managers already run the release: only the upgrade replaces the engines. */
-function otherLonghorn({ storage: before }: Plan, { storage }: Plan): RequiredUpgrade | null {
-  if (before.kind !== 'longhorn' || storage.kind !== 'longhorn') return null;
-  const [found, wanted] = [releaseOf(before).release, releaseOf(storage).release];
-  return found === wanted ? null : { code: 'upgrade-longhorn', values: { found, wanted } };
+/** Also applies if the storage already runs the release, because only the upgrade brings existing volumes up to it. */
+function otherStorage(before: Plan, plan: Plan): RequiredUpgrade | null {
+  const change = storageReleaseChange(before, plan);
+  return change && { code: change.operation, values: { found: change.from, wanted: change.to } };
 }
 
 async function ask<T>(planId: string, question: (api: ApiClient) => Promise<T>): Promise<T | null> {

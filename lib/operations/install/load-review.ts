@@ -70,7 +70,8 @@ export async function loadReview(planId: string, unsaved?: Plan): Promise<Review
       : null,
     latestReport(planId),
     listCredentials(),
-    findRequiredUpgrade(planId, before, plan),
+    // Storage that an unfinished install never started has nothing to upgrade.
+    findRequiredUpgrade(planId, before && { ...before, storage: (installed ?? before).storage }, plan),
     otherClusters(planId),
   ]);
   const installedFixes = cluster?.fixes;

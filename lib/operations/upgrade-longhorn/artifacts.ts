@@ -8,7 +8,7 @@ import type { Plan } from '@/lib/plan/schema';
 /** Only the manifest and images of this release. */
 export function longhornArtifacts(plan: Plan, facts: FactsByHost, release: LonghornRelease): ArtifactList {
   const { manifest, images } = releaseOf({ release });
-  const all = listArtifacts(withVersions(plan, { longhorn: release }), facts);
+  const all = listArtifacts(withVersions(plan, { storage: release }), facts);
   return {
     files: all.files.filter(({ path }) => path === manifest.path),
     images: all.images.filter(({ name }) => images.includes(name)),

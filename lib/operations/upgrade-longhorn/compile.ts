@@ -62,7 +62,7 @@ export function compileLonghornUpgrade(
     formatVersion: 1,
     kind: 'upgrade-longhorn',
     plan: plan.name,
-    longhorn: release,
+    storage: release,
     hosts,
     phases: [...new Set(steps.map(({ phase }) => phase))].map((id) => ({ id })),
     secrets: [],

@@ -52,16 +52,19 @@ function volumeProblem({ spec, status }: EngineVolume): string | null {
 }
 
 /**
- * The new instance manager runs beside the old one. It bypasses the scheduler, so the kubelet rejects it on a full node,
- * and no volume can start there.
+ * The new instance manager and engine image run beside the old ones. The instance manager bypasses the scheduler, so the
+ * kubelet rejects it on a full node, and no volume can start there.
  */
 function missingMillicores(node: V1Node, pods: V1Pod[], version: string): number {
   const own = pods.filter(({ spec }) => spec?.nodeName === node.metadata?.name);
-  const managers = own.filter(({ metadata }) => metadata?.labels?.['longhorn.io/component'] === 'instance-manager');
-  if (managers.length === 0) return 0;
-  if (managers.some(({ spec }) => releaseInImage(spec?.containers[0]?.image ?? '') === version)) return 0;
+  const additional = (component: string) => {
+    const found = own.filter(({ metadata }) => metadata?.labels?.['longhorn.io/component'] === component);
+    if (found.some(({ spec }) => releaseInImage(spec?.containers[0]?.image ?? '') === version)) return 0;
+    return Math.max(0, ...found.map((pod) => podRequests(pod).cpu));
+  };
+  const needed = additional('instance-manager') + additional('engine-image');
+  if (needed === 0) return 0;
   const requested = own.reduce((sum, pod) => sum + podRequests(pod).cpu, 0);
-  const needed = Math.max(...managers.map((pod) => podRequests(pod).cpu));
   return Math.round(1000 * (requested + needed - quantityToNumber(node.status?.allocatable?.cpu)));
 }
 

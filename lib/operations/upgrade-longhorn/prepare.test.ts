@@ -14,7 +14,7 @@ import { pathRefusal } from './upgrade-path';
 
 const older = longhornReleases.at(-2) ?? newer;
 const { plan: upgraded, facts } = goldenInput('first-template');
-const plan = withVersions(upgraded, { longhorn: older });
+const plan = withVersions(upgraded, { storage: older });
 const bundle = goldenBundle('first-template');
 
 const pod = (cpu: string, component = '') => ({
@@ -115,7 +115,7 @@ test.each<[string, object]>([
   ['if only the plan is old', { ...managers(newer), volumes: [sampleVolume(newer)] }],
 ])('upgrades to the next release %s', async (_title, change) => {
   const { code, runbook } = await prepared(change);
-  expect([code, runbook?.longhorn]).toEqual([null, newer]);
+  expect([code, runbook?.storage]).toEqual([null, newer]);
   for (const image of releaseOf({ release: newer }).images) expect(runbook?.steps[0]?.verify).toContain(image);
 });
 
@@ -143,6 +143,7 @@ test.each<[string, object]>([
   ...unfitVolumes.map(([problem, change]): [string, object] => [problem, { volumes: [sampleVolume(older, change)] }]),
   ['node', { nodes: [{ ...node, spec: { unschedulable: true } }] }],
   ['cpu', { pods: [pod('480m', 'instance-manager'), pod('3041m')] }],
+  ['cpu', { pods: [pod('480m', 'instance-manager'), pod('50m', 'engine-image'), pod('2941m')] }],
   ['managers', managers(older, 2)],
   [
     'backingImage',

@@ -1,3 +1,4 @@
+import { traitsOf } from '@/lib/modules/of-plan';
 import { type Plan, type Rainbond, storageSchema } from '../schema';
 
 /** The versions after an upgrade; absent or null if unchanged. */
@@ -5,11 +6,11 @@ export type Versions = {
   components?: Plan['kubernetes']['components'];
   kubernetes?: string | null;
   rainbond?: Pick<Rainbond, 'version' | 'installVersion'> | null;
-  longhorn?: string | null;
+  storage?: string | null;
 };
 
 /** Returns the plan with the versions of a completed upgrade. */
-export function withVersions(plan: Plan, { components, kubernetes, rainbond, longhorn }: Versions): Plan {
+export function withVersions(plan: Plan, { components, kubernetes, rainbond, storage }: Versions): Plan {
   return {
     ...plan,
     kubernetes: {
@@ -18,7 +19,9 @@ export function withVersions(plan: Plan, { components, kubernetes, rainbond, lon
       ...(components && { components: { ...plan.kubernetes.components, ...components } }),
     },
     ...(rainbond && plan.rainbond.kind !== 'none' && { rainbond: { ...plan.rainbond, ...rainbond } }),
-    ...(longhorn &&
-      plan.storage.kind === 'longhorn' && { storage: storageSchema.parse({ ...plan.storage, release: longhorn }) }),
+    ...(storage &&
+      traitsOf('storage', plan.storage.kind).upgradedBy && {
+        storage: storageSchema.parse({ ...plan.storage, release: storage }),
+      }),
   };
 }

@@ -24,6 +24,7 @@ const traits: Traits<'storage', 'longhorn'> = {
     const { release, kubernetes } = releaseOf(chosen);
     return { name: 'Longhorn', image: 'longhorn-manager', release, kubernetes };
   },
+  upgradedBy: 'upgrade-longhorn',
   releases: longhornReleases.map((release) => releaseOf({ release })),
   operations: { script: 'lib/modules/storage/longhorn/operations.sh', forgetsHosts: true },
   requests: (plan) => requestsOn(plan, plan.hosts),

@@ -46,7 +46,11 @@ export default async function Page({ params }: TabProps) {
     <OverviewTab
       {...{ planId, installed, facts, survivals, rights, schedules, replacing, upkeep }}
       // Ignore a newer revision that is identical to the installed plan, for example after an undo.
-      revision={changesOf(plan, stored.document).length === 0 ? installed.revision : stored.revision}
+      revision={
+        changesOf(plan, stored.document).length === 0
+          ? (installed.restoredRevision ?? installed.revision)
+          : stored.revision
+      }
       backedUpAt={backup?.at ?? (snapshots.length > 0 && !noticed ? null : undefined)}
       past={pastEvents(runs, report)}
       notices={
