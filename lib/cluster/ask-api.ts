@@ -86,7 +86,9 @@ export class ApiServerProber {
       const { status, text, ms } = await api.ask('/readyz', { deadlineMs, signal });
       const ready = status === 200;
       if (ready && ms !== null) this.#latencies.add(ms);
-      return { host, address, ready, found: ready ? '' : `HTTP ${status} ${text.slice(0, 200)}`.trim() };
+      // The body lists dozens of checks, and marks the failed ones.
+      const cause = text.match(/(?<=^\[-\]).*/gm)?.join('; ') ?? text;
+      return { host, address, ready, found: ready ? '' : `HTTP ${status} ${cause.slice(0, 200)}`.trim() };
     } catch (error) {
       return { host, address, ready: false, found: foundBy(error) };
     }
