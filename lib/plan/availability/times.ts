@@ -15,7 +15,7 @@ import type { Seconds } from './requirement';
  */
 export const detachSeconds = 360;
 
-/** Longhorn's share of an outage, in seconds. docs/develop/decisions/011-longhorn.md has the measurements. */
+/** Longhorn's share of an outage, in seconds. docs/reference/benchmarks.md has the measurements. */
 export const longhornSeconds = {
   /** Detaching a block volume, then attaching and mounting it elsewhere. The CSI attacher may need a new leader first. */
   reattach: 30,
