@@ -3,7 +3,7 @@ import { addressOf } from './pages';
 export type Chapter = { title: string; pages: { title: string; address: string }[] };
 
 /**
- * Builds the navigation from the index page. Each heading becomes a chapter, and each table row that starts with a link
+ * Builds the navigation from the index page. Each heading becomes a chapter, and each list item that starts with a link
  * to a manual file becomes a page.
  */
 export function contentsOf(index: string, served: readonly string[]): Chapter[] {
@@ -12,7 +12,7 @@ export function contentsOf(index: string, served: readonly string[]): Chapter[] 
     .slice(1)
     .map((part) => ({
       title: part.slice(0, part.indexOf('\n')),
-      pages: [...part.matchAll(/^\| \[([^\]]+)\]\(([^)]+)\)/gm)].flatMap(([, title = '', link]) =>
+      pages: [...part.matchAll(/^- \[([^\]]+)\]\(([^)]+)\)/gm)].flatMap(([, title = '', link]) =>
         served.includes(`docs/${link}`) ? [{ title, address: addressOf(`docs/${link}`) }] : [],
       ),
     }))

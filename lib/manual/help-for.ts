@@ -24,7 +24,7 @@ export const pagesById: [id: RegExp, page: string][] = [
   [/^plan\.rainbond\.(setup|reports|https)/, 'install/rainbond-console'],
   [/^plan\.(versions\.|unsupported|kubernetes\.version|rainbond\.version)/, 'reference/support'],
   [/^(api|cluster|node)\.|^plan\.kubernetes\.runner/, 'install/existing-cluster'],
-  [/^plan\.(hosts\.(requests|headroom)|failure\.|gateway\.ha|rainbond\.(ha|replicas|single))/, 'install/three-hosts'],
+  [/^plan\.(hosts\.(requests|headroom)|failure\.|gateway\.ha|rainbond\.(ha|replicas|single))/, 'install/templates'],
 ];
 
 export const pagesBySection: Record<PlanSection, string> = {

@@ -24,9 +24,16 @@ export function pagesIn(language: Language): Map<string, string> {
 
 /** Redirects for released URLs. The merged pages retain their headings, so fragments still work. */
 export const movedPages = new Map([
+  ['/manual/admin/offboarding', '/manual/admin/users'],
+  ['/manual/install/three-hosts', '/manual/install/templates'],
   ['/manual/operate/disaster-recovery', '/manual/operate/platform-backup'],
+  ['/manual/operate/maintenance', '/manual/operate/rolling'],
   ['/manual/operate/partial-backups', '/manual/operate/platform-backup'],
   ['/manual/operate/rehearsal', '/manual/operate/restore-platform'],
+  ['/manual/operate/remove-a-host', '/manual/operate/add-a-host'],
+  ['/manual/operate/shutdown', '/manual/operate/rolling'],
+  ['/manual/operate/uninstall-rainbond', '/manual/operate/reset'],
+  ['/manual/start/glossary', '/manual/start/concepts'],
 ]);
 
 export const readManualFile = (file: string): Buffer =>

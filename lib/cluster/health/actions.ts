@@ -58,7 +58,8 @@ const repairs: Record<string, (Repair & ProblemAction['name']) | undefined> = {
 export function repairActionFor(cluster: Cluster, view: ClusterView, { id, detail }: CapabilityStatus): ProblemAction {
   if (detail.key === 'componentMissing' || detail.key === 'classMissing') return installAgain(cluster);
   if (detail.key === 'volumesNeedSpace') return freeSpace;
-  if (detail.key === 'volumesFaulted') return { name: 'recover-volume', href: '/manual/operate/faulted-volumes' };
+  if (detail.key === 'volumesFaulted')
+    return { name: 'recover-volume', href: '/manual/operate/disk-space#faulted-volumes' };
   const operation = repairs[detail.key] ?? (id === 'database' ? 'switch-mysql' : undefined);
   const possible = operation && canRun(operation, cluster.plan, view);
   // Don't prefill the form: Slipway can't distinguish a network partition from a power failure, so only the user may
