@@ -31,7 +31,12 @@ export function KubeconfigsCard({ restricted, pending, restrict }: Props) {
   return (
     <SettingsCard aria-label={t('title')}>
       <CardHead title={t('title')} text={t('text')}>
-        <Button component={Link} href="/manual/admin/users#when-someone-leaves" prefetch={false} sx={{ ml: 'auto', flex: 'none' }}>
+        <Button
+          component={Link}
+          href="/manual/admin/users#when-someone-leaves"
+          prefetch={false}
+          sx={{ ml: 'auto', flex: 'none' }}
+        >
           {t('guide')}
         </Button>
       </CardHead>
