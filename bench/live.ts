@@ -10,8 +10,8 @@ import { labAddress, labHostName, labTarget, runLabCommand } from '@/lib/hosts/t
 import { newPlan } from '@/lib/plan/new-plan';
 import { planSchema } from '@/lib/plan/schema';
 import { runbookSha256 } from '@/lib/runbook/sha256';
-import { stopQueue } from '@/lib/runs/queue';
 import { createRun } from '@/lib/runs/runs';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { createCredential } from '@/lib/store/credentials';
 import { setDatabaseUrl } from '@/lib/store/database-url';
 import { closeDb } from '@/lib/store/db';

@@ -215,7 +215,7 @@ export const scenarios: Scenario[] = [
       'e2e/external-services/**',
       'docs/en/install/external-services.md',
       'lib/modules/{database/external,registry/external,entry/load-balancer}/{schema,traits,status}.ts',
-      'lib/runbook/rainbond/{registry,buildkit-config}.ts',
+      'lib/runbook/rainbond/{images/registry,builds/buildkit-config}.ts',
     ],
   },
   {
@@ -396,7 +396,7 @@ export const scenarios: Scenario[] = [
     command: spec('rainbond-5.17'),
     needs: ['real-rainbond-5'],
     minutes: 12,
-    paths: ['lib/modules/rainbond/5.17/**', 'lib/runbook/rainbond/etcd*'],
+    paths: ['lib/modules/rainbond/5.17/**', 'lib/runbook/rainbond/platform/etcd*'],
   },
   {
     name: 'existing-operations',

@@ -9,7 +9,7 @@ import { choices, sections } from './modules/choices';
  */
 const mayImport: [files: RegExp, rooms: string[]][] = [
   [/^app\//, ['components', 'lib']],
-  [/^components\/plan-editor\/tested-choices\./, ['e2e/verified.json']],
+  [/^components\/plan-editor\/fields\/tested-choices\./, ['e2e/verified.json']],
   [/^components\//, ['lib']],
   [/^server\//, ['lib']],
   // Only the account and backup commands may open Slipway's database.

@@ -6,7 +6,7 @@ import { log, logUnexpected } from '@/lib/log/log';
 import { startSchedules } from '@/lib/operations/schedules/schedules';
 import { startPreflightWorker } from '@/lib/preflight/work';
 import { startRetention } from '@/lib/runs/retention';
-import { startWorker } from '@/lib/runs/worker';
+import { startWorker } from '@/lib/runs/worker/worker';
 import { pool } from '@/lib/store/pool';
 import { transferStep } from '@/lib/transfers/transfer-step';
 import { startWatch } from '@/lib/watch/watch';

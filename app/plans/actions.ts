@@ -53,13 +53,9 @@ export const importPlan = action(
     name: z.string().min(1).max(100),
     choices: z.array(importChoiceSchema).max(textLimits.items),
     columns: z.record(z.string().max(255), z.enum(columnKinds)).optional(),
-    rainbond: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          'Adds Rainbond and the roles and services that it needs. Slipway plans and ROI files are unchanged',
-      }),
+    rainbond: z.boolean().optional().meta({
+      description: 'Adds Rainbond and the roles and services that it needs. Slipway plans and ROI files are unchanged',
+    }),
   }),
   async ({ filename, name, choices, columns, rainbond, ...source }, user) => {
     const { text, encoding, workbook } = await importSourceOf(source);

@@ -8,7 +8,7 @@ import { ActionFailure } from '@/lib/auth/action-failure';
 import { audit } from '@/lib/auth/audit';
 import { allowed, type SessionUser } from '@/lib/auth/permissions';
 import { existingClusterAccess, storedKubeconfig } from '@/lib/cluster/cluster-of-plan';
-import { type ClusterInspection, inspectCluster } from '@/lib/cluster/look-at-cluster';
+import { type ClusterInspection, inspectCluster } from '@/lib/cluster/inspect-cluster';
 import type { ClusterRoute } from '@/lib/cluster/open-cluster';
 import { HostError } from '@/lib/hosts/error';
 import { targetOf } from '@/lib/hosts/target-of';

@@ -5,7 +5,7 @@ import { action } from '@/lib/auth/action';
 import { ActionFailure } from '@/lib/auth/action-failure';
 import { audit } from '@/lib/auth/audit';
 import { type KnownHostsPreview, previewKnownHosts } from '@/lib/hosts/known-hosts-preview';
-import { pruneArtifactCache } from '@/lib/runs/store-space';
+import { pruneArtifactCache } from '@/lib/runs/ports/store-space';
 import {
   type CredentialView,
   credentialInputSchema,

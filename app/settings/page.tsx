@@ -4,7 +4,7 @@ import { SettingsPage } from '@/components/settings/settings-page';
 import { requireUser } from '@/lib/auth/current-user';
 import { allowed } from '@/lib/auth/permissions';
 import { credentialUses } from '@/lib/plan/credentials/credential-kinds';
-import { artifactCacheUsage } from '@/lib/runs/store-space';
+import { artifactCacheUsage } from '@/lib/runs/ports/store-space';
 import { listCredentials } from '@/lib/store/credentials';
 import { getDataLocations } from '@/lib/store/data-places';
 import { listDeletedPlans } from '@/lib/store/deleted-plans';

@@ -1,7 +1,7 @@
 import { invalidExtraPackage, withExtraPackages } from '@/lib/artifacts/bundle/extra-packages';
 import { listArtifactsForPlatforms } from '@/lib/artifacts/bundle/list-for-platforms';
 import { makeBundle } from '@/lib/artifacts/bundle/make-bundle';
-import { countUnrelatedEntries } from '@/lib/artifacts/bundle/strangers';
+import { countUnrelatedEntries } from '@/lib/artifacts/bundle/unrelated-entries';
 import { DownloadProgress } from '../artifacts/download-progress';
 import { knownDistributions, platformsOf, withRepositories } from '../artifacts/platforms';
 import { reportDownloadFailures } from '../artifacts/source-failures';

@@ -8,14 +8,14 @@ import { ruleSources } from '@/lib/plan/availability/rules';
 import { analyzeFaultTolerance } from '@/lib/plan/availability/survives';
 import type { Affected, Verdict } from '@/lib/plan/availability/verdict';
 import { formatHeadline } from '@/lib/plan/availability/words/format-headline';
-import { formatCommaList, formatDomain, formatHolder, formatHolders } from '@/lib/plan/availability/words/names';
 import {
   formatAvailabilityRule,
   formatCaution,
   formatComponentCounts,
   formatRecovery,
   formatVerdictState,
-} from '@/lib/plan/availability/words/say-verdict';
+} from '@/lib/plan/availability/words/format-verdict';
+import { formatCommaList, formatDomain, formatHolder, formatHolders } from '@/lib/plan/availability/words/names';
 import { findDomainByLabel } from '@/lib/plan/network/domain-name';
 import { type Command, type CommandContext, exitCodes, UnreadableError } from '../command';
 import { readFacts, readPlan } from '../read-files';

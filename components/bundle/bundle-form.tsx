@@ -3,7 +3,7 @@ import Checkbox from '@mui/material/Checkbox';
 import { styled } from '@mui/material/styles';
 import { useTranslations } from 'next-intl';
 import { type ReactNode, useId } from 'react';
-import { OptionList } from '@/components/plan-editor/option-list';
+import { OptionList } from '@/components/plan-editor/fields/option-list';
 import { InputField } from '@/components/ui/input-field';
 import { type BundleChoice, bundleArchitectures, bundleDistributions } from './bundle-choice';
 

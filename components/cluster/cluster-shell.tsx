@@ -11,10 +11,10 @@ import { ClusterFrame } from './cluster-frame';
 import { ClusterHeader } from './cluster-header';
 import type { InstalledCluster } from './installed-cluster';
 import { LiveClusterContext } from './live-cluster';
+import { versionsOf } from './maintenance/versions';
 import { overallClusterStatus } from './overall';
-import type { PlannedFaultTolerance } from './survival';
+import type { PlannedFaultTolerance } from './overview/survival';
 import { TabNav } from './tab-nav';
-import { versionsOf } from './versions';
 
 type Props = {
   planId: string;

@@ -4,7 +4,7 @@ import type { HostNote } from '@/components/topology/topology-props';
 import type { CapabilityStatus, ClusterView } from '@/lib/cluster/view';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import type { Plan } from '@/lib/plan/schema';
-import { type HostStatus, hostStatus } from './host-status';
+import { type HostStatus, hostStatus } from './hosts/host-status';
 
 export type LiveStateLabels = {
   host: (status: HostStatus) => string;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { CapabilityState, ClusterView } from '@/lib/cluster/view';
 import { overallClusterStatus } from './overall';
-import type { PlannedFaultTolerance } from './survival';
+import type { PlannedFaultTolerance } from './overview/survival';
 
 const ids = ['kubernetes-api', 'etcd-quorum', 'storage-io'] as const;
 const survivals = (kind: PlannedFaultTolerance['kind'] = 'survives'): PlannedFaultTolerance[] =>

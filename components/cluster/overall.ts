@@ -1,6 +1,6 @@
 import type { ClusterView } from '@/lib/cluster/view';
 import type { CapabilityId } from '@/lib/plan/availability/requirement';
-import type { PlannedFaultTolerance } from './survival';
+import type { PlannedFaultTolerance } from './overview/survival';
 
 /** The overall cluster status; the most severe state wins. Messages: `cluster.header.overall.<key>`. */
 export type OverallClusterStatus = {

@@ -4,7 +4,7 @@ import { styled } from '@mui/material/styles';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'next-intl';
 import { useId, useMemo, useState, useTransition } from 'react';
-import { PlanDiff } from '@/components/plan-editor/plan-diff';
+import { PlanDiff } from '@/components/plan-editor/document/plan-diff';
 import { FindingDetail } from '@/components/review/finding-detail';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { findingGlyphs } from '@/components/ui/finding-tones';

@@ -1,7 +1,7 @@
 'use client';
-import { HostState } from '@/components/plan-editor/host-state';
-import { KeysToAccept } from '@/components/plan-editor/keys-to-accept';
-import type { HostChecks } from '@/components/plan-editor/use-host-checks';
+import { HostState } from '@/components/plan-editor/hosts/host-state';
+import { KeysToAccept } from '@/components/plan-editor/hosts/keys-to-accept';
+import type { HostChecks } from '@/components/plan-editor/hosts/use-host-checks';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useHostErrorText } from '@/components/ui/use-host-error-text';
 import { useNameList } from '@/components/ui/use-name-list';

@@ -1,7 +1,7 @@
 'use client';
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState, useTransition } from 'react';
-import { type HostChecks, useHostChecks } from '@/components/plan-editor/use-host-checks';
+import { type HostChecks, useHostChecks } from '@/components/plan-editor/hosts/use-host-checks';
 import { useRefresh } from '@/components/ui/use-refresh';
 import { type ActionError, offline } from '@/lib/auth/action-failure';
 import { isReachedBySsh } from '@/lib/plan/hosts/ssh-hosts';

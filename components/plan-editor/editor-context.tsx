@@ -4,9 +4,9 @@ import type { ImmutabilityReason } from '@/lib/plan/changes/policy';
 import type { Finding } from '@/lib/plan/finding';
 import type { BundleReadResult } from '@/lib/plan/images/bundle-reading';
 import type { Plan } from '@/lib/plan/schema';
+import type { EditPlan } from './document/use-plan-document';
 import type { CredentialView, EditorActions } from './editor-actions';
-import type { HostChecks } from './use-host-checks';
-import type { EditPlan } from './use-plan-document';
+import type { HostChecks } from './hosts/use-host-checks';
 
 /** Context for plan fields, in the editor or on another page. */
 export type FieldsContextValue = {

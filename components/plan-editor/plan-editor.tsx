@@ -26,27 +26,27 @@ import type { BundleReadResult } from '@/lib/plan/images/bundle-reading';
 import type { Plan, PlanSection } from '@/lib/plan/schema';
 import { preflightRelevantFields } from '@/lib/preflight/checked-part';
 import { joinFindings, type PreflightFindingSet } from '@/lib/preflight/join-findings';
-import { ConflictNotice } from './conflict-notice';
+import { ConflictNotice } from './document/conflict-notice';
+import { SaveStatus } from './document/save-status';
+import { usePlanDocument } from './document/use-plan-document';
 import type { CredentialView, EditorActions } from './editor-actions';
 import { isFromSummary } from './editor-address';
 import { EditorProvider, SelectedHostProvider } from './editor-context';
 import { CanvasColumn, CanvasHead, EditorColumns, FormColumn } from './editor-layout';
-import { HostFailureButtons } from './host-failure-buttons';
+import { HostFailureButtons } from './findings/host-failure-buttons';
+import { FaultToleranceBar } from './findings/survival-bar';
+import { useWhatIf } from './findings/use-what-if';
+import { factsByName, useHostChecks } from './hosts/use-host-checks';
 import { ModeSwitch } from './mode-switch';
-import { SaveStatus } from './save-status';
 import { SectionForm } from './section-form';
+import { useBundle } from './sources/use-bundle';
 import { StepList } from './step-list';
-import { FaultToleranceBar } from './survival-bar';
-import { useBundle } from './use-bundle';
 import { useEditorKeys } from './use-editor-keys';
-import { factsByName, useHostChecks } from './use-host-checks';
-import { usePlanDocument } from './use-plan-document';
 import { useHostFromUrl, useSection } from './use-section';
 import { useStableValue } from './use-stable-value';
-import { useWhatIf } from './use-what-if';
 
 // Loaded on demand, because most users never open these views.
-const HistoryPanel = dynamic(async () => (await import('./history-panel')).HistoryPanel);
+const HistoryPanel = dynamic(async () => (await import('./document/history-panel')).HistoryPanel);
 const WhatIfView = dynamic(async () => (await import('@/components/what-if/what-if-view')).WhatIfView);
 
 export type PlanEditorProps = {

@@ -1,7 +1,7 @@
 'use client';
 import { styled } from '@mui/material/styles';
 import { useTranslations } from 'next-intl';
-import { OptionList } from '@/components/plan-editor/option-list';
+import { OptionList } from '@/components/plan-editor/fields/option-list';
 import { InputField } from '@/components/ui/input-field';
 import { State } from '@/components/ui/state';
 import type { Finding } from '@/lib/plan/finding';

@@ -1,5 +1,5 @@
 import type { ActionResult } from '@/lib/auth/action';
-import type { ClusterInspection } from '@/lib/cluster/look-at-cluster';
+import type { ClusterInspection } from '@/lib/cluster/inspect-cluster';
 import type { ClusterReading } from '@/lib/plan/kubernetes/cluster-node';
 import type { PlanHost } from '@/lib/plan/schema';
 import type { CredentialInput, CredentialView } from '@/lib/store/credentials';

@@ -12,7 +12,7 @@ import type { ClusterActions } from './cluster-start';
 
 // Loaded on demand, because the dialog needs a form library.
 const CredentialDialog = dynamic(
-  async () => (await import('@/components/plan-editor/credential-dialog')).CredentialDialog,
+  async () => (await import('@/components/plan-editor/credentials/credential-dialog')).CredentialDialog,
 );
 
 const create = ' new';

@@ -7,7 +7,7 @@ import { useTranslations } from 'next-intl';
 import { useMemo, useState } from 'react';
 import { Controller, useForm, useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { OptionList } from '@/components/plan-editor/option-list';
+import { OptionList } from '@/components/plan-editor/fields/option-list';
 import { DialogForm } from '@/components/ui/dialog-form';
 import { Field } from '@/components/ui/field';
 import { State } from '@/components/ui/state';

@@ -3,7 +3,7 @@ import Button from '@mui/material/Button';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'next-intl';
 import { useEffect, useState } from 'react';
-import { ActionRow, OperationButton } from '@/components/cluster/operation-list';
+import { ActionRow, OperationButton } from '@/components/cluster/maintenance/operation-list';
 import { CardHead, SettingsCard } from '@/components/settings/settings-table';
 import { useServerAction } from '@/components/settings/use-server-action';
 import { ClockTime } from '@/components/ui/clock-time';

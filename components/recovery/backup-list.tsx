@@ -2,7 +2,7 @@
 import Button from '@mui/material/Button';
 import { useTranslations } from 'next-intl';
 import { type ReactNode, useState } from 'react';
-import { uploadSnapshot } from '@/components/cluster/upload-snapshot';
+import { uploadSnapshot } from '@/components/cluster/backups/upload-snapshot';
 import { CardHead, SettingsCard, SettingsTable } from '@/components/settings/settings-table';
 import { useServerAction } from '@/components/settings/use-server-action';
 import { FileButton } from '@/components/ui/file-button';

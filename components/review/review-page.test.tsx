@@ -7,13 +7,13 @@ import { consoleMigrationSections } from '@/lib/operations/migrate-console/prepa
 import { readForm } from '@/lib/operations/operation';
 import type { Section } from '@/lib/operations/prepared';
 import { type OperationName, operationNames, operations } from '@/lib/operations/registry';
+import type { PreRemovalState } from '@/lib/operations/remove-host/inspect';
 import { refusalCodes } from '@/lib/operations/remove-host/judge';
-import type { PreRemovalState } from '@/lib/operations/remove-host/look';
 import { removalSections } from '@/lib/operations/remove-host/prepare';
 import type { Inventory, InventoryResult } from '@/lib/operations/uninstall-rainbond/inventory';
 import { uninstallSections } from '@/lib/operations/uninstall-rainbond/prepare';
+import type { PreUpgradeState } from '@/lib/operations/upgrade-kubernetes/inspect';
 import { refusalCodes as upgradeRefusals, upgradeSections } from '@/lib/operations/upgrade-kubernetes/judge';
-import type { PreUpgradeState } from '@/lib/operations/upgrade-kubernetes/look';
 import {
   refusalCodes as rainbondRefusals,
   upgradeSections as rainbondSections,

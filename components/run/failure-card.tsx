@@ -15,7 +15,7 @@ import { useNameList } from '@/components/ui/use-name-list';
 import { useSentences } from '@/components/ui/use-sentences';
 import type { LogStore } from '@/lib/realtime/log-store';
 import { backupErrorOf } from '@/lib/recovery/failure';
-import { extractErrorLine } from '@/lib/runs/own-error';
+import { extractErrorLine } from '@/lib/runs/steps/error-line';
 import type { RunView } from '@/lib/runs/view';
 
 const Card = styled('section')({

@@ -6,7 +6,7 @@ import { formatShortDuration } from '@/components/run/duration';
 import { knownCause } from '@/components/run/known-causes';
 import { useRunLabels } from '@/components/run/run-words';
 import type { LogStore } from '@/lib/realtime/log-store';
-import { extractErrorLine } from '@/lib/runs/own-error';
+import { extractErrorLine } from '@/lib/runs/steps/error-line';
 import type { AttemptView, StepView } from '@/lib/runs/view';
 
 const Facts = styled('dl')({

@@ -5,7 +5,7 @@ import { useRunLabels } from '@/components/run/run-words';
 import { Notice } from '@/components/ui/notice';
 import { useErrorText } from '@/components/ui/use-error-text';
 import { backupErrorOf } from '@/lib/recovery/failure';
-import { extractErrorLine } from '@/lib/runs/own-error';
+import { extractErrorLine } from '@/lib/runs/steps/error-line';
 import type { StepView } from '@/lib/runs/view';
 
 /** Lists the failed steps that the run skipped, each with its reason. */

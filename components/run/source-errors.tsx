@@ -2,7 +2,7 @@
 import { styled } from '@mui/material/styles';
 import { useTranslations } from 'next-intl';
 import { adviceText, causeText } from '@/lib/artifacts/resolve/failure-texts';
-import type { SourceError } from '@/lib/runs/downloads-port';
+import type { SourceError } from '@/lib/runs/ports/downloads-port';
 
 const List = styled('ul')({
   listStyle: 'none',

@@ -8,7 +8,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { useErrorText } from '@/components/ui/use-error-text';
 import type { ActionResult } from '@/lib/auth/action';
 import { offline } from '@/lib/auth/action-failure';
-import type { ArtifactCacheUsage } from '@/lib/runs/store-space';
+import type { ArtifactCacheUsage } from '@/lib/runs/ports/store-space';
 import { SettingsCard } from './settings-table';
 
 type ArtifactsCardProps = {

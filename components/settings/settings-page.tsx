@@ -6,7 +6,7 @@ import { ScrollingPage } from '@/components/ui/page-frame';
 import { PageHeader } from '@/components/ui/page-header';
 import type { ActionResult } from '@/lib/auth/action';
 import type { SshEndpoint } from '@/lib/plan/place';
-import type { ArtifactCacheUsage } from '@/lib/runs/store-space';
+import type { ArtifactCacheUsage } from '@/lib/runs/ports/store-space';
 import type { CredentialInput, CredentialView } from '@/lib/store/credentials';
 import type { DataLocations } from '@/lib/store/data-places';
 import type { DeletedPlan } from '@/lib/store/deleted-plans';

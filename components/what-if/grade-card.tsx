@@ -4,8 +4,8 @@ import { useTranslations } from 'next-intl';
 import { Glyph, type StateName } from '@/components/ui/glyph';
 import type { GradeResult, Reason } from '@/lib/plan/availability/grade';
 import type { AvailabilityModel } from '@/lib/plan/availability/model';
+import { formatGradeReason } from '@/lib/plan/availability/words/format-survival';
 import { formatHolders } from '@/lib/plan/availability/words/names';
-import { formatGradeReason } from '@/lib/plan/availability/words/say-survival';
 
 const Card = styled('section')({
   display: 'flex',

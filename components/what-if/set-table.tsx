@@ -5,7 +5,7 @@ import { Glyph } from '@/components/ui/glyph';
 import type { AvailabilityModel } from '@/lib/plan/availability/model';
 import type { LossSet } from '@/lib/plan/availability/smallest-sets';
 import { lossModeOf } from '@/lib/plan/availability/smallest-sets';
-import { formatLossSet } from '@/lib/plan/availability/words/say-survival';
+import { formatLossSet } from '@/lib/plan/availability/words/format-survival';
 import type { SimulatedFailures } from './failing';
 import { type FaultToleranceSummary, largestSet } from './outlook';
 

@@ -11,14 +11,14 @@ import type { AvailabilityModel } from '@/lib/plan/availability/model';
 import type { Remedy } from '@/lib/plan/availability/remedies/remedies';
 import { ruleSources, sourceLinks } from '@/lib/plan/availability/rules';
 import type { Affected, Verdict } from '@/lib/plan/availability/verdict';
-import { formatCommaList, formatHolders } from '@/lib/plan/availability/words/names';
 import {
   formatAvailabilityRule,
   formatCaution,
   formatComponentCounts,
   formatRecovery,
   formatVerdictState,
-} from '@/lib/plan/availability/words/say-verdict';
+} from '@/lib/plan/availability/words/format-verdict';
+import { formatCommaList, formatHolders } from '@/lib/plan/availability/words/names';
 import type { FactsByHost } from '@/lib/plan/facts';
 import type { Plan } from '@/lib/plan/schema';
 

@@ -5,7 +5,7 @@ import { useId } from 'react';
 import { Glyph, stateTextColors } from '@/components/ui/state';
 import type { AvailabilityModel } from '@/lib/plan/availability/model';
 import type { Verdict } from '@/lib/plan/availability/verdict';
-import { formatVerdictState } from '@/lib/plan/availability/words/say-verdict';
+import { formatVerdictState } from '@/lib/plan/availability/words/format-verdict';
 import { VerdictDetail, type VerdictDetailProps } from './verdict-detail';
 import { VerdictLine } from './verdict-line';
 import { stateGlyphs } from './verdict-list';

@@ -2,8 +2,8 @@ import { isHost } from '@/lib/plan/availability/holders';
 import { type AvailabilityModel, capabilityOf } from '@/lib/plan/availability/model';
 import type { CapabilityId, ComponentId } from '@/lib/plan/availability/requirement';
 import type { RequirementStatus, Verdict } from '@/lib/plan/availability/verdict';
+import { formatComponentCounts, formatRecovery } from '@/lib/plan/availability/words/format-verdict';
 import { formatHolders } from '@/lib/plan/availability/words/names';
-import { formatComponentCounts, formatRecovery } from '@/lib/plan/availability/words/say-verdict';
 import type { Translate } from '@/lib/plan/availability/words/translate';
 
 /** The main component to count for a capability that depends on several. */

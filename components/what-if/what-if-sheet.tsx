@@ -26,7 +26,7 @@ import { stateGlyphs, worstFirst } from '@/components/what-if/verdict-list';
 import { formatVerdictRecovery } from '@/components/what-if/verdict-words';
 import { type Language, languages } from '@/lib/i18n/languages';
 import { modelOf } from '@/lib/plan/availability/model';
-import { formatVerdictState } from '@/lib/plan/availability/words/say-verdict';
+import { formatVerdictState } from '@/lib/plan/availability/words/format-verdict';
 import type { FactsByHost } from '@/lib/plan/facts';
 import type { Plan } from '@/lib/plan/schema';
 

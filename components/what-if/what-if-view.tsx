@@ -3,7 +3,7 @@ import Button from '@mui/material/Button';
 import { styled } from '@mui/material/styles';
 import { useTranslations } from 'next-intl';
 import { type Dispatch, type ReactNode, type SetStateAction, useEffect, useState } from 'react';
-import { PlanDiff } from '@/components/plan-editor/plan-diff';
+import { PlanDiff } from '@/components/plan-editor/document/plan-diff';
 import { Topology } from '@/components/topology/topology';
 import type { EditPlan } from '@/components/topology/topology-props';
 import { useHostFailureNotes } from '@/components/topology/use-losses';

@@ -5,9 +5,9 @@ import { rainbondCauses, rainbondView } from '../../components/run/testing/rainb
 import type { RainbondState } from '../../lib/kubernetes/rainbond/state';
 import { planToYaml } from '../../lib/plan/document/plan-yaml';
 import { buildPlan, outside } from '../../lib/plan/testing/build-plan';
-import { runChannel } from '../../lib/runs/fence';
-import { queueName } from '../../lib/runs/queue';
 import { fakeRunbook } from '../../lib/runs/testing/fake-runbook';
+import { runChannel } from '../../lib/runs/worker/fence';
+import { queueName } from '../../lib/runs/worker/queue';
 import { importPlan } from '../testing/journey';
 import { createAxeBuilder, saveScreenshot } from '../testing/looks';
 import { type SharedConsole, test } from '../testing/shared-console';

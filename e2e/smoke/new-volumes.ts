@@ -1,6 +1,6 @@
 import type { V1Pod } from '@kubernetes/client-node';
 import { expect } from '@playwright/test';
-import { prepareContainer } from '@/lib/runbook/rainbond/prepare-volumes';
+import { prepareContainer } from '@/lib/runbook/rainbond/volumes/prepare-volumes';
 import { quote } from '@/lib/text/quote';
 import { lab } from '../testing/lab';
 

@@ -69,7 +69,7 @@ export type RainbondConsole = {
   ): Promise<Application>;
 };
 
-/** The install's test server, which stays in the built-in registry (lib/runbook/rainbond/test-server.ts). */
+/** The install's test server, which stays in the built-in registry (lib/runbook/rainbond/verify/test-server.ts). */
 const testImage = 'goodrain.me/slipway-proof/server:amd64';
 const usualTimeoutMs = 240_000;
 

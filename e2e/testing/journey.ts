@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { stringify } from 'yaml';
-import type { SourceMeasure } from '@/components/plan-editor/use-measured-sources';
+import type { SourceMeasure } from '@/components/plan-editor/sources/use-measured-sources';
 import { expect } from './expect';
 import { type LabFacts, lab } from './lab';
 

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { prepareVolumesPolicy } from '@/lib/runbook/rainbond/prepare-volumes';
+import { prepareVolumesPolicy } from '@/lib/runbook/rainbond/volumes/prepare-volumes';
 import { lab } from './lab';
 import { livePods } from './placement';
 import { bundledImage } from './rainbond';

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { notEmptyCode } from '@/lib/runbook/rainbond/test-server';
+import { notEmptyCode } from '@/lib/runbook/rainbond/verify/test-server';
 import { scriptFile } from '@/lib/text/script-file';
 import { LoopbackConsole } from './testing';
 
@@ -40,9 +40,9 @@ function run(file: string, parameters: Record<string, string | number>, commands
   );
 }
 const region = (commands: string, entry = '10.0.0.101', suffix = 'apps.lab.test') =>
-  run('register-region', { entry, suffix }, commands);
+  run('console/register-region', { entry, suffix }, commands);
 const accounts = (commands: string) =>
-  run('administrator', { console_url: rainbond.url, administrator: 'admin' }, commands);
+  run('console/administrator', { console_url: rainbond.url, administrator: 'admin' }, commands);
 const repair = 'region_registered || register_region; record_region; region_registered';
 
 describe('the Rainbond region', () => {
@@ -143,7 +143,7 @@ describe('the administrator account', () => {
 describe('the test application', () => {
   const deploy = (commands: string, password_file = 'ours') =>
     run(
-      'deploy-application',
+      'verify/deploy-application',
       {
         ...{ console_url: rainbond.url, entry_url: '', image: 'goodrain.me/a/b', repository: 'a/b', folder: '.' },
         ...{ administrator: 'admin', password_file, port: 8080, not_empty: notEmptyCode, storage_class: 'shared' },

@@ -1,5 +1,5 @@
 import { Client } from 'pg';
-import { inspectBackup } from '@/lib/store/backup/look-into';
+import { inspectBackup } from '@/lib/store/backup/inspect-backup';
 import { contentsOf } from '@/lib/store/backup/tables';
 import { databaseUrl } from '@/lib/store/database-url';
 import { findMasterKey } from '@/lib/store/master-key';

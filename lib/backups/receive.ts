@@ -5,8 +5,8 @@ import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ReadableStream } from 'node:stream/web';
+import { validateBackupHeader } from '@/lib/store/backup/inspect-backup';
 import { backupsFolder, dropOldBackups, newBackupFile } from '@/lib/store/backup/kept-backups';
-import { validateBackupHeader } from '@/lib/store/backup/look-into';
 import { checkBackupFile } from '@/lib/store/backup/read-file';
 import { inheritFolderOwner } from '@/lib/store/inherit-folder-owner';
 

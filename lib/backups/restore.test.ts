@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync } from 'no
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { makeBackup } from '@/lib/store/backup/make-backup';
 import { openBackupFile } from '@/lib/store/backup/read-file';
 import { writeBackupFile } from '@/lib/store/backup/write-file';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { queue, stopQueue } from '@/lib/runs/queue';
+import { queue, stopQueue } from '@/lib/runs/worker/queue';
 import { findBackup, listBackups } from '@/lib/store/backup/kept-backups';
 import { checkBackupFile } from '@/lib/store/backup/read-file';
 import { writeBackupFile } from '@/lib/store/backup/write-file';

@@ -1,4 +1,4 @@
-import { queue } from '@/lib/runs/queue';
+import { queue } from '@/lib/runs/worker/queue';
 import { backupsFolder } from '@/lib/store/backup/kept-backups';
 import type { BackupProgress } from '@/lib/store/backup/make-backup';
 import { databaseUrl } from '@/lib/store/database-url';

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints the state of the host's firewall, then that of its NetworkPolicy enforcer. Uses `enforcer_state` of lib/runbook/closed/enforcer.sh.
+# Prints the state of the host's firewall, then that of its NetworkPolicy enforcer. Uses `enforcer_state` of lib/runbook/firewall/enforcer.sh.
 : "${program?path of firewall.sh}"
 
 if ! systemctl is-active --quiet slipway-firewall; then echo stopped

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { withVersions } from '@/lib/plan/releases/with-versions';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
-import { ownershipScript } from '@/lib/runs/ownership-script';
+import { ownershipScript } from '@/lib/runs/steps/ownership-script';
 import { insertPlan } from '@/lib/runs/testing';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { baselineOf, otherClusters, partialBaseline } from './baseline';

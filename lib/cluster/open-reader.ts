@@ -6,7 +6,7 @@ import { ApiClient } from '@/lib/kubernetes/api-client';
 import { kubeconfigExpiry } from '@/lib/kubernetes/kubeconfig-expiry';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
 import type { OpenCluster } from '@/lib/preflight/ask-cluster';
-import { loadValues } from '@/lib/runs/run-values';
+import { loadValues } from '@/lib/runs/steps/run-values';
 import { credentialSecret } from '@/lib/store/credentials';
 import { getPlan } from '@/lib/store/plans';
 import { pool } from '@/lib/store/pool';

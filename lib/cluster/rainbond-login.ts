@@ -1,4 +1,8 @@
-import { administratorOutput, administratorSecret, noAdministrator } from '@/lib/runbook/rainbond/console-setup';
+import {
+  administratorOutput,
+  administratorSecret,
+  noAdministrator,
+} from '@/lib/runbook/rainbond/console/console-setup';
 import { getRevision } from '@/lib/store/plans';
 import { pool } from '@/lib/store/pool';
 import { unseal } from '@/lib/store/seal';

@@ -53,7 +53,7 @@ test('stores only a password that the Rainbond console accepts, even with one ga
 });
 
 test('the install registers and signs in with a stored password that contains special characters', async () => {
-  const script = `${scriptFile('lib/runbook/rainbond/administrator.sh', { console_url: `http://127.0.0.1:${port()}`, administrator: 'admin' })}
+  const script = `${scriptFile('lib/runbook/rainbond/console/administrator.sh', { console_url: `http://127.0.0.1:${port()}`, administrator: 'admin' })}
 console_setting() { echo false; }
 file=$(mktemp) && printf '%s\\n' "$1" > "$file"
 set_up_accounts "$file" || true

@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { ActionFailure } from '@/lib/auth/action-failure';
 import { hostsWithRole, internalAddressOf } from '@/lib/plan/schema';
-import { administratorSecret } from '@/lib/runbook/rainbond/console-setup';
+import { administratorSecret } from '@/lib/runbook/rainbond/console/console-setup';
 import { db } from '@/lib/store/db';
 import { seal } from '@/lib/store/seal';
 import { routeOf } from './control-plane-route';

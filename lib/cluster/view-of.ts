@@ -3,7 +3,7 @@ import { internalAddressOf } from '@/lib/plan/schema';
 import { allDisks } from './ask-filesystems';
 import { hiddenFailurePoints } from './hidden-failure-points';
 import { evaluateCapabilities } from './now/capabilities-now';
-import type { ObservedCluster } from './now/say';
+import type { ObservedCluster } from './now/capability-status';
 import { current } from './reading';
 import type { ClusterView } from './view';
 import { computeVolumeCapacity } from './volume-room';

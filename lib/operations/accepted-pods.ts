@@ -1,5 +1,5 @@
 import type { AcceptedPods } from './drain';
-import { isNeverEvictable, type PreRemovalState } from './remove-host/look';
+import { isNeverEvictable, type PreRemovalState } from './remove-host/inspect';
 
 /** For each host, the pods that the review lists as drain risks. */
 export const acceptedPods = (byHost: Record<string, PreRemovalState>): Record<string, AcceptedPods> =>

@@ -1,4 +1,4 @@
-import { preflightQueue, queue } from '@/lib/runs/queue';
+import { preflightQueue, queue } from '@/lib/runs/worker/queue';
 import { databaseUrl } from '@/lib/store/database-url';
 import { getPlan } from '@/lib/store/plans';
 import type { CheckFilter } from './planned-cells';

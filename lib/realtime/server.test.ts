@@ -7,12 +7,12 @@ import type { OpenReader } from '@/lib/cluster/open-reader';
 import type { Report } from '@/lib/preflight/result';
 import { insertReport, writeReport } from '@/lib/preflight/store';
 import { sampleReport } from '@/lib/preflight/testing';
-import { takeOver } from '@/lib/runs/fence';
-import { LogWriter } from '@/lib/runs/log-writer';
-import { Redactor } from '@/lib/runs/redact';
+import { LogWriter } from '@/lib/runs/logs/log-writer';
+import { Redactor } from '@/lib/runs/logs/redact';
 import { TestRun } from '@/lib/runs/testing';
 import { fakeRunbook } from '@/lib/runs/testing/fake-runbook';
 import type { RunView } from '@/lib/runs/view';
+import { takeOver } from '@/lib/runs/worker/fence';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import type {
   ClientEvents,

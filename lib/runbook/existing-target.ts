@@ -5,8 +5,8 @@ import type { BundleIndex } from '@/lib/plan/images/bundle-index';
 import { hostsWithRole, internalAddressOf, type Plan, type PlanHost, type Rainbond } from '@/lib/plan/schema';
 import { CompileError } from './compile-error';
 import { after } from './milestones';
-import { bundledImages } from './rainbond/bundled-images';
-import { sourceBuildsOf } from './rainbond/preload';
+import { bundledImages } from './rainbond/images/bundled-images';
+import { sourceBuildsOf } from './rainbond/images/preload';
 import { chartsOf, entryAddressOf, type RainbondNode, type RainbondTarget } from './rainbond/target';
 
 /**

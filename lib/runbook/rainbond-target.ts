@@ -3,8 +3,8 @@ import { hostsWithRole } from '@/lib/plan/schema';
 import type { Context } from './context';
 import { hasZstd } from './kubernetes/packages';
 import { after } from './milestones';
-import { bundledImages } from './rainbond/bundled-images';
-import { sourceBuildsOf } from './rainbond/preload';
+import { bundledImages } from './rainbond/images/bundled-images';
+import { sourceBuildsOf } from './rainbond/images/preload';
 import { chartsOf, entryAddressOf, type RainbondNode, type RainbondTarget } from './rainbond/target';
 import { stepId } from './step';
 

@@ -2,8 +2,8 @@ import type { PoolClient } from 'pg';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { staleHeartbeatSql } from '@/lib/store/silent-preflight';
 import { backupKinds, interruptsBackups } from './active-run';
-import { controlChannel, runChannel } from './fence';
 import { RunError } from './run-error';
+import { controlChannel, runChannel } from './worker/fence';
 
 /** One global advisory lock for starting runs. Row locks aren't enough, because two plans can share hosts. */
 const beginning = 0x51_19_00_01;

@@ -6,10 +6,10 @@ import { inTransaction } from '@/lib/store/in-transaction';
 import type { AcceptedRisk } from './accepted-risks';
 import { claimHosts } from './busy-hosts';
 import type { RunStore } from './engine';
-import { runChannel } from './fence';
-import { sendRunJob } from './queue';
 import { RunError } from './run-error';
-import { storeSecrets } from './run-values';
+import { storeSecrets } from './steps/run-values';
+import { runChannel } from './worker/fence';
+import { sendRunJob } from './worker/queue';
 
 export type NewRun = {
   planId: string;

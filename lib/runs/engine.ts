@@ -1,9 +1,9 @@
 import type { Pool } from 'pg';
 import type { PredictedLoss, Runbook } from '@/lib/runbook/runbook';
-import type { ClusterSink } from './cluster-port';
-import type { RunDownloads } from './downloads-port';
-import type { OpenHosts, RunHosts } from './hosts-port';
-import type { StepContext } from './step-context';
+import type { ClusterSink } from './ports/cluster-port';
+import type { RunDownloads } from './ports/downloads-port';
+import type { OpenHosts, RunHosts } from './ports/hosts-port';
+import type { StepContext } from './steps/step-context';
 
 /** The engine's dependencies, injected so that tests can replace them. */
 export type Engine = {

@@ -1,7 +1,7 @@
 import type { Runbook, Step } from '@/lib/runbook/runbook';
 import { urgency } from './critical-path';
-import { isActive, isDone, isFinal } from './transition';
 import { type AttemptState, maxConcurrentThrottledSteps, type RunState } from './view';
+import { isActive, isDone, isFinal } from './worker/transition';
 
 export type AttemptSummary = { stepId: string; number: number; state: AttemptState; error?: { skipped?: true } | null };
 

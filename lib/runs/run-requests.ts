@@ -3,15 +3,15 @@ import type { PgBoss } from 'pg-boss';
 import { type Runbook, runbookSchema } from '@/lib/runbook/runbook';
 import { inTransaction } from '@/lib/store/in-transaction';
 import { readOnlyKinds } from '@/lib/store/run-kinds';
-import { attemptsOf } from './attempt-row';
 import { claimHosts } from './busy-hosts';
 import type { RunStore } from './engine';
-import { controlChannel, runChannel } from './fence';
-import { sendRunJob } from './queue';
 import { currentAttempts, isSkipped } from './reducer';
 import { RunError } from './run-error';
-import { isActive, isDone } from './transition';
 import type { RunState } from './view';
+import { attemptsOf } from './worker/attempt-row';
+import { controlChannel, runChannel } from './worker/fence';
+import { sendRunJob } from './worker/queue';
+import { isActive, isDone } from './worker/transition';
 
 /** Cancel and retry requests. Each is stored first, and then the run's driver is notified. */
 

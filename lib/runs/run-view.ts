@@ -1,8 +1,8 @@
 import type { Pool } from 'pg';
 import { type Runbook, runbookSchema } from '@/lib/runbook/runbook';
-import { type AttemptRow, attemptsOf } from './attempt-row';
 import { isSkipped } from './reducer';
 import type { AttemptView, RunView, StepView } from './view';
+import { type AttemptRow, attemptsOf } from './worker/attempt-row';
 
 const epoch = (column: string) => `(extract(epoch FROM ${column}) * 1000)::float8`;
 

@@ -4,12 +4,12 @@ import { seal, unseal } from '@/lib/store/seal';
 import { type AcceptedRisk, readAcceptedRisks } from './accepted-risks';
 import { insertRun, type NewRun } from './create-run';
 import { kubeconfigKey } from './kubeconfig-key';
-import { readLinesAfter, type StoredLine } from './lines';
-import { queue } from './queue';
+import { readLinesAfter, type StoredLine } from './logs/lines';
 import { requestFailedStepsRetry, requestRunCancel, requestStepRetry, requestStepSkip } from './run-requests';
-import { certificateEnd } from './run-values';
 import { type RunFilter, type RunSummary, readRuns, readRunView } from './run-view';
+import { certificateEnd } from './steps/run-values';
 import type { RunView } from './view';
+import { queue } from './worker/queue';
 
 /** Only the storage dependencies; the worker handles host access. */
 const store = () => ({

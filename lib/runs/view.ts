@@ -1,6 +1,6 @@
 import type { RainbondState } from '@/lib/kubernetes/rainbond/state';
 import type { TransientCause } from '@/lib/runbook/transient-failure';
-import type { SourceError } from './downloads-port';
+import type { SourceError } from './ports/downloads-port';
 
 /** A compact representation of a run for the UI. `version` increases with every change. */
 export const runStates = ['queued', 'running', 'succeeded', 'failed', 'cancelled'] as const;

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
-import { redacted } from '@/lib/runs/redact';
+import { redacted } from '@/lib/runs/logs/redact';
 import { tar } from '@/lib/text/tar';
 import type { Collection } from './collection';
 import { withoutProbeCommands } from './probe-commands';

@@ -1,7 +1,7 @@
 import type { V1Pod } from '@kubernetes/client-node';
 import { forEachWithConcurrency } from '@/lib/concurrency';
 import type { ApiClient } from '@/lib/kubernetes/api-client';
-import { redacted } from '@/lib/runs/redact';
+import { redacted } from '@/lib/runs/logs/redact';
 import { type Collection, fileName, json } from './collection';
 import { secretName } from './scrubber';
 import { isSystemNamespace, isSystemPod } from './system-pods';

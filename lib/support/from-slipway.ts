@@ -1,7 +1,7 @@
 import { planToYaml } from '@/lib/plan/document/plan-yaml';
 import type { Plan } from '@/lib/plan/schema';
 import { latestReport } from '@/lib/preflight/store';
-import { logText } from '@/lib/runs/log-text';
+import { logText } from '@/lib/runs/logs/log-text';
 import { linesAfter, listRuns, runView } from '@/lib/runs/runs';
 import { factsOf } from '@/lib/store/facts';
 import { timelineOf } from '@/lib/watch/timeline';

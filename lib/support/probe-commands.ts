@@ -1,4 +1,4 @@
-import { redacted } from '@/lib/runs/redact';
+import { redacted } from '@/lib/runs/logs/redact';
 import { json } from './collection';
 
 /**

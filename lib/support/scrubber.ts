@@ -1,4 +1,4 @@
-import { Redactor, redacted } from '@/lib/runs/redact';
+import { Redactor, redacted } from '@/lib/runs/logs/redact';
 import { anyOf } from '@/lib/text/any-of';
 import { escapeRegExp } from '@/lib/text/literally';
 

@@ -11,8 +11,8 @@ import { type BackupSettings, backupSettings, changeBackupSettings, isDamaged } 
 import { verifySuccessors } from '@/lib/recovery/verify-successors';
 import { PendingUploads } from '@/lib/recovery/volumes/pending-uploads';
 import { clusterCaOutput, snapshotParts, type Transfer } from '@/lib/runbook/transfer';
-import { fenced } from '@/lib/runs/fence';
-import type { StepContext } from '@/lib/runs/step-context';
+import type { StepContext } from '@/lib/runs/steps/step-context';
+import { fenced } from '@/lib/runs/worker/fence';
 import { inspectSnapshots, openSnapshot } from '@/lib/store/snapshots';
 import { slipwayVersion } from '@/lib/version';
 import { failedParts } from './missing-parts';

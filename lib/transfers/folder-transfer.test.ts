@@ -6,9 +6,9 @@ import { Repository } from '@/lib/recovery/repository';
 import { localHost } from '@/lib/recovery/testing/local-host';
 import { provideRestic } from '@/lib/recovery/testing/restic';
 import { realRestic } from '@/lib/recovery/testing/servers';
-import type { RunHosts } from '@/lib/runs/hosts-port';
-import { Semaphore } from '@/lib/runs/semaphore';
-import type { StepContext } from '@/lib/runs/step-context';
+import type { RunHosts } from '@/lib/runs/ports/hosts-port';
+import type { StepContext } from '@/lib/runs/steps/step-context';
+import { Semaphore } from '@/lib/runs/worker/semaphore';
 import { loadFolder, saveFolders } from './folder-transfer';
 
 vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: {} }) }));

@@ -5,11 +5,11 @@ import { backupSettings } from '@/lib/recovery/settings';
 import type { HostShellResult } from '@/lib/recovery/volumes/host';
 import { reusableCopy } from '@/lib/recovery/volumes/parent';
 import { type FolderTransfer, loadOnHost, saveOnHost } from '@/lib/recovery/volumes/transfer';
-import { type RunHosts, withStrictMode } from '@/lib/runs/hosts-port';
-import { Semaphore } from '@/lib/runs/semaphore';
-import type { StepContext } from '@/lib/runs/step-context';
-import { StepFailure } from '@/lib/runs/step-failure';
-import { writeOutput } from '@/lib/runs/write-output';
+import { writeOutput } from '@/lib/runs/logs/write-output';
+import { type RunHosts, withStrictMode } from '@/lib/runs/ports/hosts-port';
+import type { StepContext } from '@/lib/runs/steps/step-context';
+import { StepFailure } from '@/lib/runs/steps/step-failure';
+import { Semaphore } from '@/lib/runs/worker/semaphore';
 import { getPlan } from '@/lib/store/plans';
 
 export const transferDeadlineMs = 48 * 3600_000;

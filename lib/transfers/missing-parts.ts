@@ -1,9 +1,9 @@
 import { contentOf, type MissingPart } from '@/lib/recovery/manifest';
 import { claimsAction, partsOfTransfer, snapshotParts } from '@/lib/runbook/transfer';
-import { attemptsOf } from '@/lib/runs/attempt-row';
-import { extractErrorLine } from '@/lib/runs/own-error';
-import type { DriveContext } from '@/lib/runs/step-context';
+import { extractErrorLine } from '@/lib/runs/steps/error-line';
+import type { DriveContext } from '@/lib/runs/steps/step-context';
 import type { StepError } from '@/lib/runs/view';
+import { attemptsOf } from '@/lib/runs/worker/attempt-row';
 
 const reasonOf = ({ host, part, code, message }: StepError): Pick<MissingPart, 'why' | 'detail'> =>
   host && code !== 'no-space'

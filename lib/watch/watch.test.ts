@@ -21,7 +21,7 @@ import { mysqlGroupSamplePlan, type Situation, sampleClusterView } from '@/lib/c
 import type { Installed } from '@/lib/cluster/installed';
 import { emptyReading, failedReading, successfulReading } from '@/lib/cluster/reading';
 import { storeLiveDatabaseBackup } from '@/lib/operations/back-up-platform/testing/stored-backup';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { endPassiveMode, passiveRestriction } from '@/lib/store/passive';
 import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';

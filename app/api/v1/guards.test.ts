@@ -15,7 +15,7 @@ import { clientAddressHeader } from '@/lib/auth/request-headers';
 import { restrictAdmin } from '@/lib/kubeconfigs/restriction';
 import { samplePlan } from '@/lib/plan/samples';
 import { type Plan, planSchema } from '@/lib/plan/schema';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { passiveRestriction } from '@/lib/store/passive';
 import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';

@@ -12,7 +12,7 @@ import { compile } from '@/lib/runbook/compile';
 import { inOrder } from '@/lib/runbook/export-shell';
 import { render } from '@/lib/runbook/render';
 import type { Step } from '@/lib/runbook/runbook';
-import { withStrictMode } from '@/lib/runs/hosts-port';
+import { withStrictMode } from '@/lib/runs/ports/hosts-port';
 import { bundleOf } from './preflight-on-lab';
 
 /** `failed`: ID of the step that stopped the run. `acted`: IDs of the steps that weren't up to date. */

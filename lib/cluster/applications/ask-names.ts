@@ -14,7 +14,7 @@ export async function fetchDisplayNames(
 ): Promise<ConsoleNames> {
   // Without its kubeconfig, kubectl would try localhost:8080.
   const body = `[ -f "$KUBECONFIG" ] || exit 1
-${scriptFile('lib/runbook/rainbond/console-sql.sh')}
+${scriptFile('lib/runbook/rainbond/console/console-sql.sh')}
 console_sql ${quote(namesQuery)}`;
   const script = clusterScript(body, onExistingCluster(plan) ? kubeconfig : null);
   return parseNames(await route.use((host) => host.must(script, { deadlineMs: 20_000, signal })));

@@ -2,11 +2,11 @@ import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import { servedCapabilities } from '@/lib/plan/availability/survives';
 import { installedModel } from '../installed-model';
 import type { CapabilityStatus } from '../view';
+import type { ObservedCluster, StatusEvaluator } from './capability-status';
 import { withDependencies } from './dependents';
 import { applicationEntry } from './entry';
 import { etcdQuorum, kubernetesApi, scheduling } from './kubernetes';
 import { builds, database, hasUnmanagedConsole, rainbondConsole, registry, withConsoleResponse } from './rainbond';
-import type { ObservedCluster, StatusEvaluator } from './say';
 import { storageIo } from './storage';
 
 const judges: Partial<Record<CapabilityId, StatusEvaluator>> = {

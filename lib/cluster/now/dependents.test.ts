@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { samplePlan } from '@/lib/plan/samples';
 import { installedModel } from '../installed-model';
+import { capabilityStatus } from './capability-status';
 import { withDependencies } from './dependents';
-import { capabilityStatus } from './say';
 
 test.each([
   ['', []],

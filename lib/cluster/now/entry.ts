@@ -1,7 +1,7 @@
 import { entryPorts, probedAddress, virtualAddress } from '../entry-ports';
 import { current } from '../reading';
 import type { CapabilityStatus } from '../view';
-import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './say';
+import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './capability-status';
 
 /** Evaluates the entry's ports from a client's perspective, and which host has the virtual IP. */
 const atAddress: StatusEvaluator = ({ plan, readings: { entry, vip } }) => {

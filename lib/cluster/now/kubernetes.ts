@@ -2,7 +2,7 @@ import { isDedicatedEtcdHost } from '@/lib/plan/kubernetes/etcd-layout';
 import { quorum } from '@/lib/plan/quorum';
 import { internalAddressOf } from '@/lib/plan/schema';
 import { current } from '../reading';
-import { capabilityStatus, type StatusEvaluator, unknownStatus } from './say';
+import { capabilityStatus, type StatusEvaluator, unknownStatus } from './capability-status';
 
 /** Evaluates the readiness of the API servers and the client endpoint. */
 export const kubernetesApi: StatusEvaluator = ({ readings: { api } }) => {

@@ -3,7 +3,7 @@ import type { CapabilityId } from '@/lib/plan/availability/requirement';
 import { current, type Reading } from '../reading';
 import type { ServiceReading } from '../readings';
 import type { CapabilityStatus } from '../view';
-import { capabilityStatus, unknownStatus } from './say';
+import { capabilityStatus, unknownStatus } from './capability-status';
 
 export const componentOf = (state: RainbondState, name: string): RainbondComponent | undefined =>
   state.components.find((component) => component.name === name);

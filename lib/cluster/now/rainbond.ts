@@ -5,8 +5,8 @@ import { consolePort } from '../entry-ports';
 import { current } from '../reading';
 import type { Readings } from '../readings';
 import type { CapabilityStatus } from '../view';
+import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './capability-status';
 import { componentOf, ofComponent } from './of-service';
-import { capabilityStatus, type StatusEvaluator, unknownStatus, unmonitoredStatus } from './say';
 
 /** Evaluates the builders, the message queue and the API, without which no build starts. */
 export const builds: StatusEvaluator = (known) => {

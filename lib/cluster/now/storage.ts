@@ -4,7 +4,7 @@ import { nfsVolumesOf } from '@/lib/modules/storage/nfs-volumes';
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
 import type { Plan } from '@/lib/plan/schema';
 import { current } from '../reading';
-import { capabilityStatus, type StatusEvaluator, unknownStatus } from './say';
+import { capabilityStatus, type StatusEvaluator, unknownStatus } from './capability-status';
 
 export const storageStatusEvaluator = ({ storage }: Plan) =>
   (status.storage as ByModuleKind<StatusEvaluator>)[storage.kind];

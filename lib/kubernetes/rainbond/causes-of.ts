@@ -6,7 +6,7 @@ import { detectImagePullSymptoms } from './detectors/images';
 import { detectOperatorSymptoms } from './detectors/operator';
 import { detectPodLifecycleSymptoms } from './detectors/pod-life';
 import { detectSchedulingSymptoms } from './detectors/scheduling';
-import { DiagnosisContext, type Symptom } from './look';
+import { DiagnosisContext, type Symptom } from './diagnosis-context';
 import { operatorName, type RainbondObjects } from './objects';
 import { causeKinds, type RainbondCause } from './state';
 

@@ -1,5 +1,5 @@
 import type { V1ContainerStatus, V1Pod } from '@kubernetes/client-node';
-import { lastTermination, nameOf, statusesOf } from './look';
+import { lastTermination, nameOf, statusesOf } from './diagnosis-context';
 import { timeOf } from './objects';
 
 /** A log request for one container exit. `previous` is set if a replacement is running or waiting. */

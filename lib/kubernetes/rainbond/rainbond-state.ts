@@ -3,7 +3,7 @@ import { idleComponents } from '@/lib/idle-components';
 import { podReady, podState } from '../cluster-state';
 import { causesOf } from './causes-of';
 import { neverTrue } from './detectors/conditions';
-import { DiagnosisContext, isOperator, nameOf, statusesOf } from './look';
+import { DiagnosisContext, isOperator, nameOf, statusesOf } from './diagnosis-context';
 import { operatorName, type RainbondCluster, type RainbondObjects, type RbdComponent } from './objects';
 import type { ComponentPod, RainbondComponent, RainbondState } from './state';
 

@@ -11,7 +11,7 @@ import { step } from '@/lib/runbook/step';
 import { claimsAction, clusterCaOutput, partsOfTransfer, snapshotParts } from '@/lib/runbook/transfer';
 import { type ScriptParameters, scriptFile } from '@/lib/text/script-file';
 import { backupStep } from '../back-up-mysql/compile';
-import type { ClusterVolumes } from '../volumes/look';
+import type { ClusterVolumes } from '../volumes/inspect';
 import { removeLeftovers, saveVolumeSteps } from '../volumes/save';
 import { buildFolder, buildFolderPart, nameOf, objectsPart, throttleSteps } from '../volumes/steps';
 

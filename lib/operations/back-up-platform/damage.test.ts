@@ -15,7 +15,7 @@ import { damageRepository, provideRestic } from '@/lib/recovery/testing/restic';
 import { realRestic } from '@/lib/recovery/testing/servers';
 import { createVolumesRepository } from '@/lib/recovery/volumes/access';
 import { goldenInput } from '@/lib/runbook/testing';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { runBackup } from './testing/run-backup';

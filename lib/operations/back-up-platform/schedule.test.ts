@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { createBackupSettings } from '@/lib/recovery/settings';
 import { goldenInput } from '@/lib/runbook/testing';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { createPlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
-import { repeatInterruptedBackups } from './make-up';
 import { backupOverview } from './overview';
 import { preparePlatformBackup } from './prepare';
+import { repeatInterruptedBackups } from './repeat-interrupted';
 import { backupSchedule, scheduleBackupsForNewCluster } from './schedule';
 import { sampleBackupRunbook } from './testing/samples';
 

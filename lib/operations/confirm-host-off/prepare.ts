@@ -10,7 +10,7 @@ import { isDedicatedEtcdHost } from '@/lib/plan/kubernetes/etcd-layout';
 import { loadKubeadmCluster } from '../installed-by-kubeadm';
 import type { PreparedOperation } from '../prepared';
 import { problemOf } from '../problem-of';
-import { volumesPinnedToHost } from '../remove-host/look';
+import { volumesPinnedToHost } from '../remove-host/inspect';
 import { compileHostOff } from './compile';
 import type { confirmHostOff } from './operation';
 import { probeFromHost, probeFromSlipway } from './probe';

@@ -37,7 +37,7 @@ vi.mock('@/lib/cluster/cluster-now', () => ({
     sampleComponentOnHost(state.shopOn, 'shop', {}, { urls: ['http://shop.test'] }),
   ],
 }));
-vi.mock('../upgrade-kubernetes/look', () => ({
+vi.mock('../upgrade-kubernetes/inspect', () => ({
   readCluster: async () => ({ ok: state.ok, problem: '', look: { ill: state.ill, drains: {} } }),
 }));
 

@@ -11,7 +11,7 @@ import { factsOf } from '@/lib/store/facts';
 import { getPlan } from '@/lib/store/plans';
 import { parseHostNames } from '../named-hosts';
 import { type PreparedOperation, refusal } from '../prepared';
-import { readCluster } from '../upgrade-kubernetes/look';
+import { readCluster } from '../upgrade-kubernetes/inspect';
 import { findDrillBlocker } from './candidates';
 import { compileDrill } from './compile';
 import type { drill } from './operation';

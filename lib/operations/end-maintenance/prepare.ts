@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { type PreparedOperation, refusal } from '../prepared';
 import { reach } from '../reached-host';
-import { isDown, prepareHostOperation } from '../restart-hosts/look';
+import { isDown, prepareHostOperation } from '../restart-hosts/inspect';
 import { actionsAmong, line, refuseUnacceptedRisks, risksAndSteps } from '../restart-hosts/risks';
 import { compileMaintenanceEnd } from './compile';
 import type { endMaintenance } from './operation';

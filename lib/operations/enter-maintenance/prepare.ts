@@ -5,7 +5,7 @@ import { withAffectedApplications } from '../affected-applications';
 import { type PreparedOperation, refusal } from '../prepared';
 import { reach } from '../reached-host';
 import { isDrained } from '../restart-hosts/compile';
-import { isDown, prepareHostOperation } from '../restart-hosts/look';
+import { isDown, prepareHostOperation } from '../restart-hosts/inspect';
 import { actionsAmong, downtimeRisks, line, refuseUnacceptedRisks, risksAndSteps } from '../restart-hosts/risks';
 import { compileMaintenance } from './compile';
 import type { enterMaintenance } from './operation';

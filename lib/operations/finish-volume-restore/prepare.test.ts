@@ -10,7 +10,7 @@ import { sampleManifest } from '../back-up-platform/testing/samples';
 import { sampleVolumeRestore } from '../restore-platform/testing/samples';
 import { restoreVolume } from '../restore-volume/operation';
 import { prepareVolumeRestore } from '../restore-volume/prepare';
-import { classifyVolumes } from '../volumes/look';
+import { classifyVolumes } from '../volumes/inspect';
 import { compileFinishVolumeRestore } from './compile';
 import { prepareFinishVolumeRestore } from './prepare';
 

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import { loadKubeadmCluster } from '../installed-by-kubeadm';
 import { type PreparedOperation, refusal } from '../prepared';
 import { chosenControlPlane } from '../reached-host';
-import { findClaim, isPending, readClusterStorage } from '../restore-volume/look';
+import { findClaim, isPending, readClusterStorage } from '../restore-volume/inspect';
 import { formatSnapshotTime } from '../snapshots/chosen-snapshot';
 import { requiredSafetyCopy, type SafetyCopy, setRestoreStateCommand } from '../volumes/load-state';
 import { clearPending } from '../volumes/pending';

@@ -23,7 +23,7 @@ import { listCredentials } from '@/lib/store/credentials';
 import { bundleCacheDir } from '@/lib/store/data-dir';
 import { factsOf } from '@/lib/store/facts';
 import { getPlan, type StoredPlan } from '@/lib/store/plans';
-import { findRequiredUpgrade, type RequiredUpgrade } from './beyond-install';
+import { findRequiredUpgrade, type RequiredUpgrade } from './required-upgrade';
 import { artifactsToDownload, knownArtifacts } from './wanted-artifacts';
 
 export type Review = {

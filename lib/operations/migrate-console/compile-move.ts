@@ -4,7 +4,7 @@ import { helmHostOf } from '@/lib/plan/hosts/helm-host';
 import { isRainbondOlderThan } from '@/lib/plan/rainbond/console-setup';
 import { internalAddressOf, type Plan } from '@/lib/plan/schema';
 import { CompileError, type CompileErrorCode } from '@/lib/runbook/compile-error';
-import { compileConsoleMigration, compileConsoleRollback } from '@/lib/runbook/rainbond/migrate-console';
+import { compileConsoleMigration, compileConsoleRollback } from '@/lib/runbook/rainbond/console-move/migrate-console';
 import { entryAddressOf } from '@/lib/runbook/rainbond/target';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { clusterRunner } from '../cluster-runner';

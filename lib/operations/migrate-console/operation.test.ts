@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dockerConsoleDefaults } from '@/lib/runbook/rainbond/migrate-console';
+import { dockerConsoleDefaults } from '@/lib/runbook/rainbond/console-move/migrate-console';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { goldenRunbook } from '@/lib/runbook/testing';
 import { migrateConsole } from './operation';

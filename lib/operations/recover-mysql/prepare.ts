@@ -3,8 +3,8 @@ import { countGtids, countRecoveries } from '@/lib/modules/database/mysql-group/
 import { loadClusterWithManagedMysql } from '../back-up-mysql/installed';
 import { type PreparedOperation, type ReviewMessage, refusal, type Section } from '../prepared';
 import { compileRecovery } from './compile';
+import { inspectMysqlGroup } from './inspect';
 import { type MysqlMemberStates, planMysqlRecovery, type Recovery } from './judge';
-import { inspectMysqlGroup } from './look';
 import type { recoverMysql } from './operation';
 
 type Form = z.output<typeof recoverMysql.form>;

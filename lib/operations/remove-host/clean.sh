@@ -26,7 +26,7 @@ clear_pod_network
 . lib/preflight/checks/state/leftover.iptables.fix.sh
 . lib/modules/entry/node-balancer/remove.sh
 . lib/runbook/remove-host-services.sh
-. lib/runbook/rainbond/remove-build-cache-timer.sh
+. lib/runbook/rainbond/builds/remove-build-cache-timer.sh
 . lib/runbook/site-firewall/close.sh
 # Delete the Keepalived configuration only if Slipway wrote it.
 ! grep -qs /etc/keepalived/check- /etc/keepalived/keepalived.conf || rm -f /etc/keepalived/keepalived.conf

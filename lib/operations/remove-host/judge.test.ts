@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
+import type { PreRemovalState } from './inspect';
 import { notesOf, refusalFromClusterState, risksOf } from './judge';
-import type { PreRemovalState } from './look';
 import { refusedByPlan } from './refused-by-plan';
 
 const plan = samplePlan();

@@ -8,7 +8,7 @@ import type { Plan, PlanHost } from '@/lib/plan/schema';
 import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { ReviewMessage } from '../prepared';
 import { entryOf } from './compile';
-import { isNeverEvictable, type PreRemovalState } from './look';
+import { isNeverEvictable, type PreRemovalState } from './inspect';
 
 /** Why a host can't be removed. Texts: `operations.remove-host.refused.<code>`. */
 export const refusalCodes = [

@@ -13,6 +13,7 @@ import { apiPause } from '../api-pause';
 import type { PreparedOperation, Section } from '../prepared';
 import { compileRemoval } from './compile';
 import { existingClusterRemovalRefusal } from './foreign';
+import { isNeverEvictable, type PreRemovalState, readRemovalState } from './inspect';
 import {
   describeRemovalSteps,
   leavesVipWithoutHost,
@@ -21,7 +22,6 @@ import {
   refusalFromClusterState,
   risksOf,
 } from './judge';
-import { isNeverEvictable, type PreRemovalState, readRemovalState } from './look';
 import type { removeHost } from './operation';
 import { refusedByPlan } from './refused-by-plan';
 

@@ -1,8 +1,8 @@
 import { rainbondOf } from '@/lib/modules/of-plan';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
+import { gatewayNodesOf } from '@/lib/runbook/rainbond/chart/values-common';
 import { namespace } from '@/lib/runbook/rainbond/names';
-import { pinnedGatewaysKey } from '@/lib/runbook/rainbond/operator';
-import { gatewayNodesOf } from '@/lib/runbook/rainbond/values-common';
+import { pinnedGatewaysKey } from '@/lib/runbook/rainbond/platform/operator';
 import { type StepDraft, waitFor } from '@/lib/runbook/step';
 import { quote } from '@/lib/text/quote';
 import { scriptFile } from '@/lib/text/script-file';

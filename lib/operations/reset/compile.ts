@@ -1,9 +1,9 @@
 import { isVirtual } from '@/lib/modules/entry/of-plan';
 import { clusterChains } from '@/lib/modules/of-plan';
 import { internalAddressOf, type Plan, type PlanHost } from '@/lib/plan/schema';
-import { removeFirewall } from '@/lib/runbook/closed/firewall';
+import { removeFirewall } from '@/lib/runbook/firewall/firewall';
 import { ownerParameters } from '@/lib/runbook/owner';
-import { registryHostsEntryFilter } from '@/lib/runbook/rainbond/uninstall-hosts';
+import { registryHostsEntryFilter } from '@/lib/runbook/rainbond/uninstall/uninstall-hosts';
 import { type Runbook, runbookSchema, type Step } from '@/lib/runbook/runbook';
 import { type StepDraft, step, waitFor } from '@/lib/runbook/step';
 import { type ScriptParameters, scriptFile } from '@/lib/text/script-file';

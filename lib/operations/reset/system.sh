@@ -17,7 +17,7 @@ if joined; then
 fi
 . lib/modules/entry/node-balancer/remove.sh
 . lib/runbook/remove-host-services.sh
-. lib/runbook/rainbond/remove-build-cache-timer.sh
+. lib/runbook/rainbond/builds/remove-build-cache-timer.sh
 . lib/operations/restore-platform/rehearsal/remove-isolation.sh
 . lib/runbook/site-firewall/close.sh
 . lib/runbook/kubernetes/lasting-settings.sh

@@ -7,7 +7,7 @@ import { parseHostNames } from '../named-hosts';
 import { type PreparedOperation, refusal } from '../prepared';
 import { reach } from '../reached-host';
 import { compileRestart, compileUndrainedRestart, isDrained } from './compile';
-import { type CurrentHostState, type Decision, isDown, prepareHostOperation } from './look';
+import { type CurrentHostState, type Decision, isDown, prepareHostOperation } from './inspect';
 import type { restartHosts } from './operation';
 import { downtimeRisks, line, refuseUnacceptedRisks, risksAndSteps } from './risks';
 

@@ -4,7 +4,7 @@ import { hostsWithRole, type Plan } from '@/lib/plan/schema';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { acceptedPods } from '../accepted-pods';
 import { type ReviewMessage, refusal, type Section } from '../prepared';
-import type { CurrentHostState } from './look';
+import type { CurrentHostState } from './inspect';
 
 /** The operation's message `what.<text>`, unless there are no names. */
 export const line = (text: string, names: string[]): ReviewMessage[] =>

@@ -6,7 +6,7 @@ import { deletedAmong, isStatic, type SavedObject } from '@/lib/recovery/objects
 import { isDisposableClaim, pendingLabel, rainbondNamespace } from '@/lib/runbook/backup-scope';
 import { type ClaimSpec, type RestoredStorage, savedVolumeSchema } from '@/lib/runbook/transfer';
 import { claimSpecFor, planStorageClassName } from '../volumes/claim-spec';
-import { nodeOf } from '../volumes/look';
+import { nodeOf } from '../volumes/inspect';
 import { type SavedCopy, savedCopies } from '../volumes/saved-copy';
 import { hasFixedFolders } from '../volumes/shared-folders';
 import { type Claim, nameOf } from '../volumes/steps';
@@ -135,7 +135,7 @@ export function restoredStorage({ objects, rehearsal }: Source, claims: Restored
   return { claims: Object.fromEntries(entries), volumes: Object.fromEntries(volumes) };
 }
 
-/** Whether the new cluster puts a local-path claim on the plan's storage, as lib/runbook/rainbond/volume-policy.ts does. */
+/** Whether the new cluster puts a local-path claim on the plan's storage, as lib/runbook/rainbond/volumes/volume-policy.ts does. */
 function isRedirected(plan: Plan, { metadata }: SavedObject, namespace?: SavedObject): boolean {
   if (metadata.namespace === rainbondNamespace) return 'sharedVolumes' in plan.rainbond && plan.rainbond.sharedVolumes;
   const [own = {}, team = {}] = [metadata.labels, namespace?.metadata.labels];

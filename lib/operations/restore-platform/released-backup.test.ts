@@ -22,7 +22,7 @@ import { provideRestic } from '@/lib/recovery/testing/restic';
 import { compile } from '@/lib/runbook/compile';
 import type { Step } from '@/lib/runbook/runbook';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { getPlan } from '@/lib/store/plans';
 import { unseal } from '@/lib/store/seal';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';

@@ -7,13 +7,13 @@ import { sha256 } from '@/lib/runbook/sha256';
 import { savedVolumeSchema } from '@/lib/runbook/transfer';
 import { refusal } from '../prepared';
 import { claimSpecFor, planStorageClassName } from '../volumes/claim-spec';
+import { nodeOf } from '../volumes/inspect';
 import { requiredSafetyCopy, type SafetyCopy } from '../volumes/load-state';
-import { nodeOf } from '../volumes/look';
 import type { SavedCopy } from '../volumes/saved-copy';
 import { containsOtherVolumes, hasFixedFolders, reusesFolders } from '../volumes/shared-folders';
 import { type Claim, nameOf } from '../volumes/steps';
 import type { Destination } from './compile';
-import { type ClusterStorage, findClaim, isPending, podsUsing } from './look';
+import { type ClusterStorage, findClaim, isPending, podsUsing } from './inspect';
 import { exceededQuota } from './quota';
 
 type Context = { plan: Plan; cluster: ClusterStorage; saved: SavedCopy };

@@ -5,7 +5,7 @@ import { provisioner } from '@/lib/modules/storage/longhorn/manifests';
 import { type ReviewMessage, refusal } from '../prepared';
 import { gib, sizeOf } from '../volumes/claim-spec';
 import type { Destination } from './compile';
-import type { ClusterStorage } from './look';
+import type { ClusterStorage } from './inspect';
 
 type Volume = {
   spec: { size: string };

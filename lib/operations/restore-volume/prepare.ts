@@ -11,8 +11,8 @@ import { type SavedCopy, savedCopies } from '../volumes/saved-copy';
 import { type Claim, nameOf } from '../volumes/steps';
 import { compileVolumeRestore, type Destination } from './compile';
 import { existingClaim, newClaim, writableClaims } from './destination';
+import { findClaim, readClusterStorage } from './inspect';
 import { checkLonghornRoom } from './longhorn-room';
-import { findClaim, readClusterStorage } from './look';
 import type { restoreVolume } from './operation';
 
 type Asked = z.output<typeof restoreVolume.form>;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
-import { queue, stopQueue } from '@/lib/runs/queue';
+import { queue, stopQueue } from '@/lib/runs/worker/queue';
 import { restoreBackup } from '@/lib/store/backup/restore-backup';
 import { isPassive } from '@/lib/store/passive';
 import { testDatabase } from '@/lib/store/testing';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type ActionError, ActionFailure } from '@/lib/auth/action-failure';
 import { HostError } from '@/lib/hosts/error';
 import { reportUnexpected } from '@/lib/log/log';
-import { queue } from '@/lib/runs/queue';
+import { queue } from '@/lib/runs/worker/queue';
 import { databaseUrl } from '@/lib/store/database-url';
 import { db } from '@/lib/store/db';
 import { pool } from '@/lib/store/pool';

@@ -2,7 +2,7 @@ import { ActionFailure } from '@/lib/auth/action-failure';
 import { type TimeOfDay, timeOfDay } from '@/lib/backups/schedule';
 import { lastRunOf } from '@/lib/runs/runs';
 import { db } from '@/lib/store/db';
-import { startInterruptedBackupRetries } from '../back-up-platform/make-up';
+import { startInterruptedBackupRetries } from '../back-up-platform/repeat-interrupted';
 import { backupSchedule, checkSchedule } from '../back-up-platform/schedule';
 import { copySchedule } from '../snapshots/copies/schedule';
 import { snapshotSchedules } from '../snapshots/schedule';

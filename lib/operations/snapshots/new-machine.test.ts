@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, expect, test, vi } from 'vitest';
 import { dumpEndMarker } from '@/lib/runbook/kept-data';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { makeBackup } from '@/lib/store/backup/make-backup';
 import { restoreBackup } from '@/lib/store/backup/restore-backup';
 import { listCredentials } from '@/lib/store/credentials';

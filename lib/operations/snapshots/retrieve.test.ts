@@ -9,7 +9,7 @@ import { speedUpKeys } from '@/lib/recovery/testing/fast-keys';
 import { provideRestic } from '@/lib/recovery/testing/restic';
 import { saveSmallBackup, smallSnapshots } from '@/lib/recovery/testing/small-backup';
 import { snapshotParts } from '@/lib/runbook/transfer';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { createPlan } from '@/lib/store/plans';
 import { seal } from '@/lib/store/seal';
 import { dropOldSnapshots, folderOf, openSnapshot } from '@/lib/store/snapshots';

@@ -2,7 +2,7 @@ import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { queue, stopQueue } from '@/lib/runs/queue';
+import { queue, stopQueue } from '@/lib/runs/worker/queue';
 import { migrate } from '@/lib/store/migrate';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { startSchedules } from '../schedules/schedules';

@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
 import type { PlanHost } from '@/lib/plan/schema';
 import { goldenInput } from '@/lib/runbook/testing';
-import type { Part } from './look';
+import type { Part } from './inspect';
 import { prepareNfsSwitch } from './prepare';
 
 const { plan } = goldenInput('switch-nfs');
 let parts: Record<string, Part> = {};
 vi.mock('@/lib/cluster/installed', () => ({ loadInstalledState: async () => ({ plan, revision: 3 }) }));
-vi.mock('./look', () => ({ partOf: async ({ name }: PlanHost) => parts[name] }));
+vi.mock('./inspect', () => ({ partOf: async ({ name }: PlanHost) => parts[name] }));
 // The primary is this plan's only control plane, so the SSH check must always succeed.
 vi.mock('../reached-host', () => ({ reach: async () => '' }));
 

@@ -6,7 +6,7 @@ import { getPlan } from '@/lib/store/plans';
 import { type PreparedOperation, type ReviewMessage, refusal, type Section } from '../prepared';
 import { reach } from '../reached-host';
 import { compileNfsSwitch } from './compile';
-import { partOf } from './look';
+import { partOf } from './inspect';
 import type { switchNfs } from './operation';
 
 type Form = z.output<typeof switchNfs.form>;

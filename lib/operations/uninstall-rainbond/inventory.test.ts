@@ -3,7 +3,7 @@ import { fillCluster } from '@/lib/cluster/testing';
 import { ApiClient } from '@/lib/kubernetes/api-client';
 import { FakeApi } from '@/lib/kubernetes/testing/fake-api';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
-import { createdCrdLabel } from '@/lib/runbook/rainbond/crds';
+import { createdCrdLabel } from '@/lib/runbook/rainbond/chart/crds';
 import { inventoryOf } from './inventory';
 
 let api: FakeApi;

@@ -4,7 +4,7 @@ import { HostError } from '@/lib/hosts/error';
 import type { ApiClient, ApiRequestOptions } from '@/lib/kubernetes/api-client';
 import { KubernetesApiError } from '@/lib/kubernetes/api-error';
 import { quantityToNumber } from '@/lib/kubernetes/pod-requests';
-import { createdCrdLabel } from '@/lib/runbook/rainbond/crds';
+import { createdCrdLabel } from '@/lib/runbook/rainbond/chart/crds';
 
 type InventoryClaim = {
   name: string;

@@ -6,7 +6,7 @@ import { helmHostOf } from '@/lib/plan/hosts/helm-host';
 import { hostsBySsh, isReachedBySsh } from '@/lib/plan/hosts/ssh-hosts';
 import { isKubeadmCluster } from '@/lib/plan/kubernetes/kubeadm-cluster';
 import type { Plan } from '@/lib/plan/schema';
-import { compileUninstall } from '@/lib/runbook/rainbond/uninstall';
+import { compileUninstall } from '@/lib/runbook/rainbond/uninstall/uninstall';
 import { getPlan } from '@/lib/store/plans';
 import { clusterRunner } from '../cluster-runner';
 import type { PreparedOperation, ReviewMessage, Section } from '../prepared';

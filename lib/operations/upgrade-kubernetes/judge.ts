@@ -13,12 +13,12 @@ import type { CompileErrorCode } from '@/lib/runbook/compile-error';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { apiPause } from '../api-pause';
 import type { ReviewMessage, Section } from '../prepared';
+import { isNeverEvictable } from '../remove-host/inspect';
 import { describeDelayedEvictions } from '../remove-host/judge';
-import { isNeverEvictable } from '../remove-host/look';
 import { isNewMinor } from './compile';
 import type { DeprecatedApi } from './deprecated-apis';
+import type { PreUpgradeState } from './inspect';
 import { exceededLimits } from './limits';
-import type { PreUpgradeState } from './look';
 import type { IneligibleVersion } from './versions';
 
 /** Reasons to refuse the upgrade. Messages: `operations.upgrade-kubernetes.refused.<code>`. */

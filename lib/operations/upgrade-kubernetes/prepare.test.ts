@@ -5,7 +5,7 @@ import type { Plan } from '@/lib/plan/schema';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
 import { fetchedBundle } from '@/lib/runbook/testing/fetched-bundle';
 import { withKubeadmSettings } from '../kubeadm-settings';
-import type { PreUpgradeStateResult } from './look';
+import type { PreUpgradeStateResult } from './inspect';
 import { upgradeKubernetes } from './operation';
 import { prepareUpgrade } from './prepare';
 import { kubernetesArtifacts, type Supplies } from './supplies';
@@ -27,7 +27,7 @@ vi.mock('@/lib/cluster/installed', () => ({
 }));
 vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: known.newest, revision: 4 }) }));
 vi.mock('@/lib/store/facts', () => ({ factsOf: async () => facts }));
-vi.mock('./look', () => ({ readCluster: async () => known.reading }));
+vi.mock('./inspect', () => ({ readCluster: async () => known.reading }));
 vi.mock('./supplies', async (original) => ({
   ...(await original<typeof import('./supplies')>()),
   bundleOf: async () => known.supplies,

@@ -19,8 +19,8 @@ import { withAffectedApplications } from '../affected-applications';
 import { withKubeadmSettings } from '../kubeadm-settings';
 import { type PreparedOperation, refusal } from '../prepared';
 import { compileUpgrade, customEtcdTag, isNewMinor } from './compile';
+import { type PreUpgradeState, readCluster } from './inspect';
 import { type Refusal, risksOf, shouldUpgradeRuntime, unappliedPlanSections, upgradeSections } from './judge';
-import { type PreUpgradeState, readCluster } from './look';
 import type { upgradeKubernetes } from './operation';
 import { bundleOf, kubernetesArtifacts, resolveOnlineArtifacts, versionsIn } from './supplies';
 import {

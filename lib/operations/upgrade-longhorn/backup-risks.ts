@@ -3,7 +3,7 @@ import { backupsOfCluster } from '@/lib/recovery/last-good-backup';
 import { isPartial } from '@/lib/recovery/manifest';
 import { backupSettings, isDamaged } from '@/lib/recovery/settings';
 import type { ReviewMessage } from '../prepared';
-import { inspectVolumes } from '../volumes/look';
+import { inspectVolumes } from '../volumes/inspect';
 import { nameOf } from '../volumes/steps';
 
 const hours = 24;

@@ -6,7 +6,7 @@ import { longhornReleases, longhornRelease as newer, releaseOf } from '@/lib/mod
 import { withVersions } from '@/lib/plan/releases/with-versions';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
 import { fetchedBundle } from '@/lib/runbook/testing/fetched-bundle';
-import { findRequiredUpgrade } from '../install/beyond-install';
+import { findRequiredUpgrade } from '../install/required-upgrade';
 import { upgradeLonghorn } from './operation';
 import { prepareLonghornUpgrade } from './prepare';
 import { sampleVolume, unfitVolumes } from './testing';
@@ -65,7 +65,7 @@ vi.mock('@/lib/recovery/settings', () => ({
   backupSettings: async () => ({ target: {}, catalog: given.catalog }),
   isDamaged: () => given.damaged,
 }));
-vi.mock('../volumes/look', () => ({ inspectVolumes: async () => ({ leftOut: [] }) }));
+vi.mock('../volumes/inspect', () => ({ inspectVolumes: async () => ({ leftOut: [] }) }));
 vi.mock('../upgrade-kubernetes/supplies', () => ({
   bundleOf: async () => given.bundle && { ok: true, index: given.bundle },
   resolveOnlineArtifacts: async (_plan: unknown, list: never) => ({ ok: true, index: fetchedBundle(list, bundle) }),

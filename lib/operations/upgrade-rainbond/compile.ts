@@ -15,7 +15,7 @@ import { withSnapshot } from '@/lib/runbook/kubernetes/etcd-snapshot';
 import { adminKubeconfig } from '@/lib/runbook/kubernetes/kubeconfig';
 import { clusterStep } from '@/lib/runbook/rainbond/cluster-step';
 import { compileRainbond } from '@/lib/runbook/rainbond/compile-rainbond';
-import { unpinRainbondImages } from '@/lib/runbook/rainbond/images';
+import { unpinRainbondImages } from '@/lib/runbook/rainbond/images/images';
 import { rainbondPhases } from '@/lib/runbook/rainbond/steps';
 import type { RainbondTarget } from '@/lib/runbook/rainbond/target';
 import { rainbondTarget } from '@/lib/runbook/rainbond-target';
@@ -49,7 +49,7 @@ export function compileRainbondUpgrade(plan: Plan, facts: FactsByHost, bundle: B
     phase: name,
     needs: [],
     observe: 'exit 1',
-    act: script('look', images),
+    act: script('inspect', images),
     verify: `kubectl -n rbd-system get rainbondclusters.rainbond.io rainbondcluster -o name`,
     outputs: runner.kubeconfig === 'admin.conf' ? [adminKubeconfig(plan)] : [],
     deadlineSeconds: { act: 120 },

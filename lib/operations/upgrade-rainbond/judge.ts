@@ -9,7 +9,7 @@ import type { Runbook } from '@/lib/runbook/runbook';
 import { gatewayRestarts, hasRollingGatewayUpdate } from '../gateway-pause';
 import type { ReviewMessage, Section } from '../prepared';
 import { describeUpgradeArtifacts } from '../upgrade-kubernetes/judge';
-import type { RainbondPreUpgradeState } from './look';
+import type { RainbondPreUpgradeState } from './inspect';
 
 /** Reasons to refuse the upgrade. Messages: `operations.upgrade-rainbond.refused.<code>`. */
 export const refusalCodes = [

@@ -2,7 +2,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { withRelease } from '@/lib/plan/releases/with-release';
 import { databaseSchema, type Plan, registrySchema } from '@/lib/plan/schema';
 import { goldenBundle, goldenInput } from '@/lib/runbook/testing';
-import type { RainbondPreUpgradeState } from './look';
+import type { RainbondPreUpgradeState } from './inspect';
 import { upgradeRainbond } from './operation';
 import { prepareRainbondUpgrade } from './prepare';
 
@@ -20,7 +20,7 @@ vi.mock('@/lib/cluster/installed', () => ({ loadInstalledState: async () => know
 vi.mock('@/lib/store/plans', () => ({ getPlan: async () => ({ document: known.newest, revision: 4 }) }));
 vi.mock('@/lib/store/facts', () => ({ factsOf: async () => facts }));
 vi.mock('@/lib/cluster/cluster-now', () => ({ readCurrentApplications: async () => null }));
-vi.mock('./look', () => ({ readRainbond: async () => known.reading }));
+vi.mock('./inspect', () => ({ readRainbond: async () => known.reading }));
 vi.mock('../upgrade-kubernetes/supplies', () => ({ bundleOf: async () => known.supplies }));
 
 const look: RainbondPreUpgradeState = { running: { oldest: '6.9.2', newest: '6.9.2' }, ill: [], nodes: [] };

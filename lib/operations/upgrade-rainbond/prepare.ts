@@ -18,8 +18,8 @@ import type { PreparedOperation } from '../prepared';
 import { unappliedPlanSections } from '../upgrade-kubernetes/judge';
 import { bundleOf, resolveOnlineArtifacts, type Supplies } from '../upgrade-kubernetes/supplies';
 import { compileRainbondUpgrade } from './compile';
+import { readRainbond } from './inspect';
 import { type Refusal, risksOf, upgradeSections } from './judge';
-import { readRainbond } from './look';
 import type { upgradeRainbond } from './operation';
 import { availableReleases, nextReleases } from './releases';
 

@@ -45,7 +45,7 @@ describe.skipIf(!hasKubectl)('has_release', () => {
 });
 
 describe.skipIf(!hasKubectl)('the pre-upgrade check', () => {
-  const look = () => runWithKubectl(api, script('look'));
+  const look = () => runWithKubectl(api, script('inspect'));
 
   test('accepts an older or partly upgraded release', async () => {
     pods(pod(newApi), pod(oldApi), pod('rainbond:v6.9.3-release'));

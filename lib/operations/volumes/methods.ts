@@ -8,7 +8,7 @@ import { isPauseFailure, type Manifest, type SavedPart, savedPartSchema, weaknes
 import { backupSettings } from '@/lib/recovery/settings';
 import { savedVolumeSchema } from '@/lib/runbook/transfer';
 import { problemOf } from '../problem-of';
-import { type ConfiguredClaim, inspectVolumes } from './look';
+import { type ConfiguredClaim, inspectVolumes } from './inspect';
 import { savedFolder } from './saved-folder';
 import { nameOf, volumePart } from './steps';
 

@@ -4,8 +4,8 @@ import { sha256 } from '@/lib/runbook/sha256';
 import type { StepDraft } from '@/lib/runbook/step';
 import type { SavedVolume } from '@/lib/runbook/transfer';
 import { scriptFile } from '@/lib/text/script-file';
+import type { ClusterVolumes } from './inspect';
 import { backupSource } from './load-state';
-import type { ClusterVolumes } from './look';
 import { mountFunctions, nameOf, volumePart, volumeStep } from './steps';
 
 const script = (name: string) => scriptFile(`lib/operations/volumes/${name}.sh`);
@@ -20,7 +20,11 @@ export function saveVolumeSteps(
   common: Omit<StepDraft, 'action' | 'act' | 'verify'>,
 ): Step[] {
   const onNode = script('read');
-  const onCluster = [script('temporary'), script('dump'), scriptFile('lib/runbook/rainbond/console-sql.sh')].join('\n');
+  const onCluster = [
+    script('temporary'),
+    script('dump'),
+    scriptFile('lib/runbook/rainbond/console/console-sql.sh'),
+  ].join('\n');
   const sets = Map.groupBy(volumes, (each) => together.find((names) => names.includes(nameOf(each))) ?? each);
   return [...sets.values()].flatMap((set, index) => {
     const [first] = set;

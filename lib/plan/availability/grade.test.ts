@@ -4,7 +4,7 @@ import { buildPlan, outside } from '../testing/build-plan';
 import { strictTranslator } from '../testing/texts';
 import { grade } from './grade';
 import { modelOf } from './model';
-import { formatGradeReason } from './words/say-survival';
+import { formatGradeReason } from './words/format-survival';
 
 const t = strictTranslator('en', en);
 const explained = (plan: Parameters<typeof modelOf>[0]) => {

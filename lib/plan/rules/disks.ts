@@ -6,9 +6,9 @@ import {
   evaluateBundleSpace,
   evaluateDiskUsage,
   evaluateFreeSpace,
-  isVirtualDisk,
   groupFoldersByMount,
   growingFolders,
+  isVirtualDisk,
   usedPercent,
 } from '@/lib/plan/hosts/disk-needs';
 import { hostRule } from '@/lib/plan/rule';

@@ -7,8 +7,8 @@ import { type Fields, isFields } from '@/lib/plan/overrides/override-keys';
 import { samplePlan, withRainbond } from '@/lib/plan/samples';
 import type { Plan } from '@/lib/plan/schema';
 import { mergedValues } from '@/lib/runbook/overridden-file';
+import { chartValues } from '@/lib/runbook/rainbond/chart/values';
 import { everyTarget } from '@/lib/runbook/rainbond/testing';
-import { chartValues } from '@/lib/runbook/rainbond/values';
 import {
   planOverridesConflict,
   planOverridesMirrors,

@@ -1,5 +1,5 @@
 import type { HostConnection } from '@/lib/hosts/connection';
-import { withStrictMode } from '@/lib/runs/hosts-port';
+import { withStrictMode } from '@/lib/runs/ports/hosts-port';
 import type { SavedPart } from '../manifest';
 import type { Access } from '../restic';
 import type { HostShell } from '../volumes/host';

@@ -20,7 +20,7 @@ export function etcdSnapshot(plan: Plan, host: PlanHost, newest: number | null) 
   const addresses = members.toSorted((a, b) => Number(b === own) - Number(a === own)).join(' ');
   const script = (name: string) => scriptFile(`lib/runbook/kubernetes/etcd-snapshot/${name}.sh`, { addresses });
   return {
-    act: script('look'),
+    act: script('inspect'),
     verify: `${script('member')}
 echo "Taking the snapshot from etcd member $(member_to_ask)"`,
     outputs: [

@@ -5,7 +5,7 @@ import { fileOrigins, type Sources } from '@/lib/plan/sources/sources';
 import { certificatesPem } from '@/lib/text/pem';
 import { CompileError } from '../compile-error';
 import type { Context, Target } from '../context';
-import { builtInRegistry } from '../rainbond/registry';
+import { builtInRegistry } from '../rainbond/images/registry';
 import type { SecretSpec, Step } from '../runbook';
 import { file, step, stepId, verifyFilesScript } from '../step';
 

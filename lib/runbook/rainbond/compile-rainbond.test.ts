@@ -4,9 +4,9 @@ import { etcdSchema, rainbondSchema, registrySchema } from '@/lib/plan/schema';
 import { CompileError } from '../compile-error';
 import { inOrder } from '../export-shell';
 import { render } from '../render';
+import { chartValues } from './chart/values';
 import { compileRainbond } from './compile-rainbond';
 import { planWith, targetOf } from './testing';
-import { chartValues } from './values';
 
 const kubernetes = { ...planWith().kubernetes, distribution: 'existing' as const, kubeconfig: 'old-cluster' };
 const runner = { host: 'node-1', kubeconfig: 'secret' as const, zstd: true };

@@ -2,7 +2,7 @@ import { detachFromInstall, withoutMilestones } from '../milestones';
 import { type Runbook, runbookSchema } from '../runbook';
 import type { Services } from '../services';
 import { kubeconfigSecret } from './cluster-step';
-import { registryFolder } from './existing-registry-trust';
+import { registryFolder } from './images/existing-registry-trust';
 import { rainbondNamespaces, rainbondPhases, rainbondSecrets, rainbondSteps } from './steps';
 import type { RainbondTarget } from './target';
 

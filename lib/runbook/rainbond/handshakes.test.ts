@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { rainbondSchema } from '@/lib/plan/schema';
-import { rainbondEtcdSecret } from './etcd-secret';
-import { rainbondRegionApi } from './region';
+import { rainbondRegionApi } from './console/region';
+import { rainbondEtcdSecret } from './platform/etcd-secret';
 import { planWith, targetOf } from './testing';
 import { apiForKubectl, runWithKubectl } from './testing/kubectl';
 

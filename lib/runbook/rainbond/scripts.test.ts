@@ -6,16 +6,16 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { scriptFile } from '@/lib/text/script-file';
 import { probeImage } from '../probe-image';
-import { rainbondConsole } from './console';
-import { dnsQueryScript } from './dns';
-import { httpRequestScript } from './entry-proof';
-import { rainbondNodes } from './nodes';
-import { regionFunctions } from './region';
+import { rainbondConsole } from './console/console';
+import { regionFunctions } from './console/region';
+import { dnsQueryScript } from './platform/dns';
+import { rainbondNodes } from './platform/nodes';
 import { planWith, targetOf } from './testing';
 import { hasKubectl } from './testing/kubectl';
 import { component, componentStatus, ns, pod, rainbondApi } from './testing/rainbond-api';
+import { httpRequestScript } from './verify/entry-proof';
 
-const proofPods = scriptFile('lib/runbook/rainbond/registry-proof-pods.sh');
+const proofPods = scriptFile('lib/runbook/rainbond/verify/registry-proof-pods.sh');
 
 const bash = (script: string): Promise<{ code: number; out: string }> =>
   new Promise((resolve) =>

@@ -6,7 +6,7 @@ import type { Plan, Rainbond } from '@/lib/plan/schema';
 import { type BundleFile, findFile } from '../artifacts';
 import type { BundleImage } from '../bundle-images';
 import { CompileError } from '../compile-error';
-import type { SourceBuilds } from './preload';
+import type { SourceBuilds } from './images/preload';
 
 /** The node properties that Rainbond needs. */
 export type RainbondNode = {

@@ -43,9 +43,13 @@ import { compileFix } from '@/lib/preflight/fix/compile-fix';
 import { compile } from '../compile';
 import { layoutOf } from '../context';
 import { detachFromInstall } from '../milestones';
-import { compileConsoleMigration, compileConsoleRollback, dockerConsoleDefaults } from '../rainbond/migrate-console';
+import {
+  compileConsoleMigration,
+  compileConsoleRollback,
+  dockerConsoleDefaults,
+} from '../rainbond/console-move/migrate-console';
 import { entryAddressOf } from '../rainbond/target';
-import { compileUninstall } from '../rainbond/uninstall';
+import { compileUninstall } from '../rainbond/uninstall/uninstall';
 import type { Runbook } from '../runbook';
 import { goldenFolder as golden, templateCase } from './cases';
 import { fetchedBundle } from './fetched-bundle';

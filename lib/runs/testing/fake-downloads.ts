@@ -1,5 +1,5 @@
 import type { Download } from '@/lib/plan/images/bundle-index';
-import type { FetchOptions, RunDownloads } from '../downloads-port';
+import type { FetchOptions, RunDownloads } from '../ports/downloads-port';
 
 /** A store of files in memory, which outlives any driver. */
 export class FakeDownloads implements RunDownloads {

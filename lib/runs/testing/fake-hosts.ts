@@ -8,7 +8,7 @@ import {
   HostFailure,
   type RunHosts,
   type ScriptEnd,
-} from '../hosts-port';
+} from '../ports/hosts-port';
 
 /** A mock host's response to a script. Scripts are identified by their text. */
 export type ScriptBehaviour = {

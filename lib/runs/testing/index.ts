@@ -3,11 +3,11 @@ import type { Pool } from 'pg';
 import type { Runbook } from '@/lib/runbook/runbook';
 import { inTransaction } from '@/lib/store/in-transaction';
 import { transferStep } from '@/lib/transfers/transfer-step';
-import { attemptsOf } from '../attempt-row';
-import { type DriverResult, drive } from '../drive';
 import { defaultLimits, type Engine } from '../engine';
-import { readLinesAfter, type StoredLine } from '../lines';
-import { storeSecrets } from '../run-values';
+import { readLinesAfter, type StoredLine } from '../logs/lines';
+import { storeSecrets } from '../steps/run-values';
+import { attemptsOf } from '../worker/attempt-row';
+import { type DriverResult, drive } from '../worker/drive';
 import { FakeDownloads } from './fake-downloads';
 import { FakeHosts } from './fake-hosts';
 

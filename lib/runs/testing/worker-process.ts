@@ -1,6 +1,6 @@
 import { Pool } from 'pg';
-import { startQueue } from '../queue';
-import { startRunQueueWorker } from '../work-queue';
+import { startQueue } from '../worker/queue';
+import { startRunQueueWorker } from '../worker/work-queue';
 import { FakeHosts } from './fake-hosts';
 import { testEngine } from './index';
 

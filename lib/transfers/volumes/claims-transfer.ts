@@ -1,10 +1,10 @@
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Repository } from '@/lib/recovery/repository';
-import { withStrictMode } from '@/lib/runs/hosts-port';
-import type { StepContext } from '@/lib/runs/step-context';
-import { StepFailure } from '@/lib/runs/step-failure';
-import { writeOutput } from '@/lib/runs/write-output';
+import { writeOutput } from '@/lib/runs/logs/write-output';
+import { withStrictMode } from '@/lib/runs/ports/hosts-port';
+import type { StepContext } from '@/lib/runs/steps/step-context';
+import { StepFailure } from '@/lib/runs/steps/step-failure';
 import { recordPart } from '../backup-parts';
 import { saveFolders } from '../folder-transfer';
 import { type ClaimsTransfer, saveClaims } from './save-claims';

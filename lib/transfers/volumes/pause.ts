@@ -1,5 +1,5 @@
 import type { V1Pod } from '@kubernetes/client-node';
-import { HostFailure } from '@/lib/runs/hosts-port';
+import { HostFailure } from '@/lib/runs/ports/hosts-port';
 import { quoteAll } from '@/lib/text/quote';
 import {
   anyPodStarted,

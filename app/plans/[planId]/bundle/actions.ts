@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { checkPlan } from '@/app/plans/check-plan';
 import { type BundleState, bundleChoiceSchema } from '@/components/bundle/bundle-choice';
 import { withOnlineSources } from '@/components/bundle/bundle-findings';
-import { countUnrelatedEntries } from '@/lib/artifacts/bundle/strangers';
+import { countUnrelatedEntries } from '@/lib/artifacts/bundle/unrelated-entries';
 import { action } from '@/lib/auth/action';
 import { ActionFailure } from '@/lib/auth/action-failure';
 import { sourceProblems } from '@/lib/plan/sources/source-problems';

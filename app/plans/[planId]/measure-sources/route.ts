@@ -1,4 +1,4 @@
-import type { MeasuredSource, SourceMeasure } from '@/components/plan-editor/use-measured-sources';
+import type { MeasuredSource, SourceMeasure } from '@/components/plan-editor/sources/use-measured-sources';
 import { defaultProbeUrls, measureSources } from '@/lib/artifacts/fetch/measure-sources';
 import { route } from '@/lib/auth/route';
 import { type SourceKind, sourceKindOf } from '@/lib/plan/sources/source-kind';

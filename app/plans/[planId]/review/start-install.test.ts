@@ -26,7 +26,7 @@ vi.mock('@/lib/auth/current-user', () => ({
 // A real bundle is several gigabytes, and these tests only cover how blocking findings are handled.
 vi.mock('@/lib/artifacts/read-bundle', () => ({ readBundle: async () => bundle }));
 // Mocked because the real function connects to the installed cluster.
-vi.mock('@/lib/operations/install/beyond-install', () => ({ findRequiredUpgrade: async () => null }));
+vi.mock('@/lib/operations/install/required-upgrade', () => ({ findRequiredUpgrade: async () => null }));
 
 const manifests = { 'manifests/kube-flannel.yml': readFileSync('lab/kube-flannel.yml', 'utf8') };
 const bundle = { folder: '/srv/bundle', index: { ...sampleBundle(), manifests }, problems: [] };

@@ -1,5 +1,5 @@
 import type { V1PersistentVolumeClaim, V1StorageClass } from '@kubernetes/client-node';
-import { createdAt, type DiagnosisContext, firstSeen, nameOf, type Symptom } from '../look';
+import { createdAt, type DiagnosisContext, firstSeen, nameOf, type Symptom } from '../diagnosis-context';
 
 /**
  * Grace period for a missing StorageClass, in milliseconds: two reconcile passes. The operator creates a claim and its

@@ -1,5 +1,5 @@
 import { idleComponents } from '@/lib/idle-components';
-import { type DiagnosisContext, nameOf, type Symptom } from '../look';
+import { type DiagnosisContext, nameOf, type Symptom } from '../diagnosis-context';
 import { type RainbondCluster, timeOf } from '../objects';
 import { databaseSymptom } from './database-fault';
 

@@ -1,4 +1,4 @@
-import type { DiagnosisContext, Symptom } from '../look';
+import type { DiagnosisContext, Symptom } from '../diagnosis-context';
 
 /**
  * Error patterns from MySQL and its Go driver. Numbers are MySQL error codes (server error message reference, 8.0); the

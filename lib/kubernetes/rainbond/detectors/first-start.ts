@@ -1,5 +1,5 @@
 import type { V1Pod } from '@kubernetes/client-node';
-import { type DiagnosisContext, nameOf } from '../look';
+import { type DiagnosisContext, nameOf } from '../diagnosis-context';
 
 /** Grace period in milliseconds for volumes, Secrets and ConfigMaps created shortly after the pod. */
 export const mountGraceMs = 15_000;

@@ -1,5 +1,5 @@
 import type { V1Job } from '@kubernetes/client-node';
-import { createdAt, type DiagnosisContext, jobOf, nameOf, type Symptom, statusesOf } from '../look';
+import { createdAt, type DiagnosisContext, jobOf, nameOf, type Symptom, statusesOf } from '../diagnosis-context';
 import { timeOf } from '../objects';
 
 /**

@@ -1,6 +1,15 @@
 import type { V1ContainerStatus, V1Pod } from '@kubernetes/client-node';
 import { eventLastTimestamp, podName } from '../../cluster-state';
-import { createdAt, type DiagnosisContext, firstSeen, isDead, jobOf, nameOf, type Symptom, statusesOf } from '../look';
+import {
+  createdAt,
+  type DiagnosisContext,
+  firstSeen,
+  isDead,
+  jobOf,
+  nameOf,
+  type Symptom,
+  statusesOf,
+} from '../diagnosis-context';
 
 /**
  * The threshold for a slow pull in milliseconds. Rainbond images are up to 250 MB, or 20 s at 100 Mbit/s. The kubelet

@@ -1,5 +1,5 @@
 import { podReady } from '../../cluster-state';
-import { createdAt, type DiagnosisContext, isOperator, nameOf, type Symptom } from '../look';
+import { createdAt, type DiagnosisContext, isOperator, nameOf, type Symptom } from '../diagnosis-context';
 import { operatorName, timeOf } from '../objects';
 
 /**

@@ -11,7 +11,7 @@ import {
   nameOf,
   type Symptom,
   statusesOf,
-} from '../look';
+} from '../diagnosis-context';
 import { timeOf } from '../objects';
 import { databaseSymptom, isDatabaseFault } from './database-fault';
 import { mountGracePeriod, probeGracePeriod } from './first-start';

@@ -1,6 +1,6 @@
 import type { V1Pod } from '@kubernetes/client-node';
 import { eventLastTimestamp, podName } from '../../cluster-state';
-import { createdAt, type DiagnosisContext, firstSeen, isOperator, nameOf, type Symptom } from '../look';
+import { createdAt, type DiagnosisContext, firstSeen, isOperator, nameOf, type Symptom } from '../diagnosis-context';
 import { operatorName, timeOf } from '../objects';
 
 /**

@@ -1,5 +1,5 @@
+import { type StatusEvaluator, unmonitoredStatus } from '@/lib/cluster/now/capability-status';
 import { statusFromService } from '@/lib/cluster/now/of-service';
-import { type StatusEvaluator, unmonitoredStatus } from '@/lib/cluster/now/say';
 
 const status: StatusEvaluator = ({ plan: { database }, readings }) =>
   database.kind === 'external' && database.credential === ''

@@ -1,4 +1,4 @@
-import { capabilityStatus, type StatusEvaluator, unknownStatus } from '@/lib/cluster/now/say';
+import { capabilityStatus, type StatusEvaluator, unknownStatus } from '@/lib/cluster/now/capability-status';
 import { current } from '@/lib/cluster/reading';
 import { groupSize } from './traits';
 

@@ -4,7 +4,7 @@ import type { Context, Target } from '@/lib/runbook/context';
 import { containerRuntime } from '@/lib/runbook/kubernetes/container-runtime';
 import { importImages } from '@/lib/runbook/kubernetes/images';
 import { registryMirrors } from '@/lib/runbook/kubernetes/registry-mirrors';
-import { registryTrust } from '@/lib/runbook/rainbond/registry';
+import { registryTrust } from '@/lib/runbook/rainbond/images/registry';
 import type { Step } from '@/lib/runbook/runbook';
 import { stepId } from '@/lib/runbook/step';
 import { withPrivateImages } from '../../database/private-images';

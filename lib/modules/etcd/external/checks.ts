@@ -5,6 +5,7 @@ import type { Probe, ProbeSession } from '@/lib/preflight/probe';
 import { onEach, type ReportOutcome, runServiceChecks } from '@/lib/preflight/probes/services/answer';
 import { checksOf } from '@/lib/preflight/probes/services/probe-check';
 import { quote } from '@/lib/text/quote';
+import { type Certificates, endpointUrl, inspectEtcdEndpoint } from './checks/inspect-endpoint';
 import {
   evaluateCertificateExpiry,
   evaluateEtcdHealth,
@@ -14,7 +15,6 @@ import {
   evaluateReachability,
   respondingEndpoints,
 } from './checks/judge';
-import { type Certificates, endpointUrl, inspectEtcdEndpoint } from './checks/look-at';
 import { type Pair, pairOf } from './checks/pair';
 
 /** Only Rainbond 5.17 uses etcd. */

@@ -2,9 +2,9 @@ import { installVersionOf } from '@/lib/plan/images/rainbond-images';
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
 import { missingForHa } from '@/lib/plan/rainbond/rainbond-ha';
 import type { Document } from '@/lib/runbook/overridden-file';
-import { etcdEndpoints, etcdSecretName, needsEtcdSecret } from '@/lib/runbook/rainbond/etcd';
+import { databasesOf, imageHubOf, operatorVariables, placesOf } from '@/lib/runbook/rainbond/chart/values-common';
+import { etcdEndpoints, etcdSecretName, needsEtcdSecret } from '@/lib/runbook/rainbond/platform/etcd';
 import type { RainbondTarget } from '@/lib/runbook/rainbond/target';
-import { databasesOf, imageHubOf, operatorVariables, placesOf } from '@/lib/runbook/rainbond/values-common';
 import type { RainbondSteps } from '../../module';
 
 /** The containerd socket folder on RKE2 and K3s. The chart mounts it if `useK3sContainerd` is set. */

@@ -1,9 +1,15 @@
 import { storageClassOf } from '@/lib/plan/kubernetes/storage-class';
 import type { Document } from '@/lib/runbook/overridden-file';
-import { consoleVariables } from '@/lib/runbook/rainbond/console-variables';
-import { hubPasswordVariable, needsHubPassword } from '@/lib/runbook/rainbond/hub-password';
+import {
+  consoleOf,
+  databasesOf,
+  imageHubOf,
+  operatorVariables,
+  placesOf,
+} from '@/lib/runbook/rainbond/chart/values-common';
+import { consoleVariables } from '@/lib/runbook/rainbond/console/console-variables';
+import { hubPasswordVariable, needsHubPassword } from '@/lib/runbook/rainbond/images/hub-password';
 import type { RainbondTarget } from '@/lib/runbook/rainbond/target';
-import { consoleOf, databasesOf, imageHubOf, operatorVariables, placesOf } from '@/lib/runbook/rainbond/values-common';
 import type { RainbondSteps } from '../../module';
 
 /**

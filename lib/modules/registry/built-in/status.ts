@@ -1,5 +1,5 @@
+import { type StatusEvaluator, unknownStatus } from '@/lib/cluster/now/capability-status';
 import { componentOf, ofComponent } from '@/lib/cluster/now/of-service';
-import { type StatusEvaluator, unknownStatus } from '@/lib/cluster/now/say';
 import { current } from '@/lib/cluster/reading';
 
 const status: StatusEvaluator = ({ readings: { rainbond } }) => {

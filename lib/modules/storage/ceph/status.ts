@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { capabilityStatus, type StatusEvaluator, unknownStatus } from '@/lib/cluster/now/say';
+import { capabilityStatus, type StatusEvaluator, unknownStatus } from '@/lib/cluster/now/capability-status';
 import { current, internalCheckError } from '@/lib/cluster/reading';
 import { cephNamespace, ioBlockingHealthChecks, mutedChecks } from './daemons';
 

@@ -4,10 +4,10 @@ import { localHost, usesRestic } from '@/lib/recovery/testing/local-host';
 import { dumpEndMarker } from '@/lib/runbook/kept-data';
 import type { Runbook, Step } from '@/lib/runbook/runbook';
 import { partsOfTransfer } from '@/lib/runbook/transfer';
-import { drive } from '@/lib/runs/drive';
-import type { RunHosts } from '@/lib/runs/hosts-port';
+import type { RunHosts } from '@/lib/runs/ports/hosts-port';
 import { testEngine } from '@/lib/runs/testing';
 import { FakeHosts } from '@/lib/runs/testing/fake-hosts';
+import { drive } from '@/lib/runs/worker/drive';
 import type { TestDatabase } from '@/lib/store/testing';
 
 const withSum = (bytes: Buffer) => Buffer.concat([bytes, createHash('sha256').update(bytes).digest()]);

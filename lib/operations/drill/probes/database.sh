@@ -1,7 +1,7 @@
 #!/bin/bash
 # Inserts a row from a pod in Rainbond's namespace, with the address and login of Rainbond's console.
 : "${own_mysql?1: use the client in the image of the MySQL that Slipway runs; 0: in that of the console}"
-. lib/runbook/rainbond/console-sql.sh
+. lib/runbook/rainbond/console/console-sql.sh
 
 of_console() { kubectl -n rbd-system get deployment rbd-app-ui -o "jsonpath={.spec.template.spec.$1}"; }
 stop_database_probe() { kubectl -n rbd-system delete pod slipway-drill-database --ignore-not-found > /dev/null; }

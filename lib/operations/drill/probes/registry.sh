@@ -1,6 +1,6 @@
 #!/bin/bash
 # Downloads an image layer from the built-in registry, which it finds by name as containerd does.
-. lib/runbook/rainbond/push-image.sh
+. lib/runbook/rainbond/verify/push-image.sh
 
 registry_start() {
   mkdir -p root

@@ -14,7 +14,7 @@ import { folderTransfers } from '@/lib/recovery/testing/folders';
 import { localHost } from '@/lib/recovery/testing/local-host';
 import { provideRestic } from '@/lib/recovery/testing/restic';
 import { planFileOf, saveSmallBackup } from '@/lib/recovery/testing/small-backup';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { createPlan, getPlan, savePlan } from '@/lib/store/plans';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';
 import { backupOverview } from '../../back-up-platform/overview';

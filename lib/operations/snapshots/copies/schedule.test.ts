@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { samplePlan } from '@/lib/plan/samples';
-import { stopQueue } from '@/lib/runs/queue';
+import { stopQueue } from '@/lib/runs/worker/queue';
 import { seal } from '@/lib/store/seal';
 import { listSnapshots, newSnapshot, removeSnapshot } from '@/lib/store/snapshots';
 import { type TestDatabase, testDatabase } from '@/lib/store/testing';

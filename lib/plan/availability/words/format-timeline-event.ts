@@ -1,7 +1,7 @@
 import type { AvailabilityModel } from '../model';
 import type { TimelineEvent } from '../timeline';
+import { formatRecovery } from './format-verdict';
 import { formatCapabilities, formatHolders, formatSecondsRange } from './names';
-import { formatRecovery } from './say-verdict';
 import type { Translate } from './translate';
 
 /** Formats an event's time ("50 s"), title ("node-2 NotReady") and description. */

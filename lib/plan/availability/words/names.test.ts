@@ -5,8 +5,8 @@ import { buildPlan, outside } from '../../testing/build-plan';
 import { strictTranslator } from '../../testing/texts';
 import { modelOf } from '../model';
 import { minimalFailureSets } from '../smallest-sets';
+import { formatLossSet } from './format-survival';
 import { formatDomains, formatHolders, formatSecondsRange } from './names';
-import { formatLossSet } from './say-survival';
 
 const t = strictTranslator('en', en);
 const chinese = strictTranslator('zh', zh);

@@ -17,15 +17,15 @@ import { minimalFailureSets } from '../smallest-sets';
 import { timeline } from '../timeline';
 import { formatHeadline } from './format-headline';
 import { formatHostLossImpact } from './format-host-loss-impact';
+import { formatGradeReason, formatLossSet, formatRemedyStep } from './format-survival';
 import { formatTimelineEvent } from './format-timeline-event';
-import { formatGradeReason, formatLossSet, formatRemedyStep } from './say-survival';
 import {
   formatAvailabilityRule,
   formatCaution,
   formatComponentCounts,
   formatRecovery,
   formatVerdictState,
-} from './say-verdict';
+} from './format-verdict';
 
 const languages = { en: strictTranslator('en', en), zh: strictTranslator('zh', zh) };
 

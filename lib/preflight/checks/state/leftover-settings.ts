@@ -1,4 +1,4 @@
-import { trustFiles } from '@/lib/runbook/rainbond/registry';
+import { trustFiles } from '@/lib/runbook/rainbond/images/registry';
 import { quote } from '@/lib/text/quote';
 import type { CheckContext } from '../../check';
 import { checkScript } from '../../host-script';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { HostConnection } from '@/lib/hosts/connection';
 import { sampleFactsOf, samplePlan } from '@/lib/plan/samples';
 import type { Plan, PlanHost } from '@/lib/plan/schema';
-import { firewall, podFirewall } from '@/lib/runbook/closed/firewall';
+import { firewall, podFirewall } from '@/lib/runbook/firewall/firewall';
 import { quote } from '@/lib/text/quote';
 import type { CheckContext, Outcome } from '../../check';
 import type { Probe } from '../../probe';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { rainbondSchema } from '@/lib/plan/schema';
 import { scriptFile } from '@/lib/text/script-file';
-import { rainbondHelm } from '../helm';
+import { rainbondHelm } from '../chart/helm';
 import { choices, planWith, targetOf } from '../testing';
 
 test.each([

@@ -10,7 +10,7 @@ import { chartOriginSchema } from '@/lib/modules/rainbond/common';
 
 import { render } from '../../render';
 import type { Step } from '../../runbook';
-import { rainbondChart } from '../chart';
+import { rainbondChart } from '../chart/chart';
 import { planWith, targetOf } from './index';
 
 /** Builds the step that pulls a chart from `url` with the host's Helm binary. */

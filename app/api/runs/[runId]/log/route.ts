@@ -1,5 +1,5 @@
 import { route } from '@/lib/auth/route';
-import { logText, riskLines } from '@/lib/runs/log-text';
+import { logText, riskLines } from '@/lib/runs/logs/log-text';
 import { acceptedRisksOf, linesAfter, runView } from '@/lib/runs/runs';
 
 type Context = { params: Promise<{ runId: string }> };

@@ -1,6 +1,6 @@
 import { getTranslations } from 'next-intl/server';
-import { DamagedSnapshots } from '@/components/cluster/damaged-snapshots';
-import { SnapshotNotice } from '@/components/cluster/snapshot-notice';
+import { DamagedSnapshots } from '@/components/cluster/backups/damaged-snapshots';
+import { SnapshotNotice } from '@/components/cluster/notices/snapshot-notice';
 import { PausedSchedules } from '@/components/plans/paused-schedules';
 import { BackupNotice } from '@/components/recovery/backup-notice';
 import { Notice } from '@/components/ui/notice';

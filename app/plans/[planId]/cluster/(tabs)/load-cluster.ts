@@ -3,7 +3,7 @@ import { getTranslations } from 'next-intl/server';
 import { cache } from 'react';
 import type { ClusterRights } from '@/components/cluster/cluster-actions';
 import type { InstalledCluster } from '@/components/cluster/installed-cluster';
-import { plannedFaultTolerances } from '@/components/cluster/survival';
+import { plannedFaultTolerances } from '@/components/cluster/overview/survival';
 import { type ClusterTab, tabOf } from '@/components/cluster/tabs';
 import { allowed } from '@/lib/auth/permissions';
 import { consoleAddress } from '@/lib/cluster/entry-ports';

@@ -1,6 +1,6 @@
 import { NoCluster } from '@/components/cluster/no-cluster';
-import { OverviewTab } from '@/components/cluster/overview-tab';
-import { UpdateNotice } from '@/components/cluster/update-notice';
+import { UpdateNotice } from '@/components/cluster/notices/update-notice';
+import { OverviewTab } from '@/components/cluster/overview/overview-tab';
 import { requireUser } from '@/lib/auth/current-user';
 import { allowed } from '@/lib/auth/permissions';
 import { missingFixesFinding } from '@/lib/cluster/update-finding';

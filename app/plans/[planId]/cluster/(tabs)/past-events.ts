@@ -1,4 +1,4 @@
-import type { PastEvent } from '@/components/cluster/event-list';
+import type { PastEvent } from '@/components/cluster/activity/event-list';
 import { passedCount } from '@/components/preflight/matrix';
 import type { Report } from '@/lib/preflight/result';
 import type { RunSummary } from '@/lib/runs/run-view';

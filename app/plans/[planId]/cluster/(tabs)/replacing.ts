@@ -1,4 +1,4 @@
-import type { HostReplacementData } from '@/components/cluster/replacement-notice';
+import type { HostReplacementData } from '@/components/cluster/notices/replacement-notice';
 import { allowed } from '@/lib/auth/permissions';
 import { distributionOf } from '@/lib/modules/of-plan';
 import { savePlanDocument } from '../../actions';

@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { textOf } from '@/lib/preflight/probes/services/answer';
-import type { Certificates } from './look-at';
+import type { Certificates } from './inspect-endpoint';
 
 const pem = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g;
 

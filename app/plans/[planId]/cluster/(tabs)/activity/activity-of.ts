@@ -1,4 +1,4 @@
-import type { ActivityEntry } from '@/components/cluster/activity-tab';
+import type { ActivityEntry } from '@/components/cluster/activity/activity-tab';
 import type { RunListQuery } from '@/components/runs/list-place';
 import { listRuns } from '@/lib/runs/runs';
 import { timelineOf } from '@/lib/watch/timeline';

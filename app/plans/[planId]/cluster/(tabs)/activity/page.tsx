@@ -1,4 +1,4 @@
-import { ActivityTab } from '@/components/cluster/activity-tab';
+import { ActivityTab } from '@/components/cluster/activity/activity-tab';
 import { clusterTabUrl } from '@/components/cluster/tabs';
 import { parseRunListQuery, type Search } from '@/components/runs/list-place';
 import { requireUser } from '@/lib/auth/current-user';

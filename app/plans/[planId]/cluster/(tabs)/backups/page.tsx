@@ -1,5 +1,5 @@
-import { BackupsTab } from '@/components/cluster/backups-tab';
-import { SnapshotCopiesCard } from '@/components/cluster/copies-card';
+import { BackupsTab } from '@/components/cluster/backups/backups-tab';
+import { SnapshotCopiesCard } from '@/components/cluster/backups/copies-card';
 import { NoCluster } from '@/components/cluster/no-cluster';
 import { BackupList, type BackupListProps } from '@/components/recovery/backup-list';
 import { requireUser } from '@/lib/auth/current-user';

@@ -1,4 +1,4 @@
-import { HostsTab } from '@/components/cluster/hosts-tab';
+import { HostsTab } from '@/components/cluster/hosts/hosts-tab';
 import { NoCluster } from '@/components/cluster/no-cluster';
 import { requireUser } from '@/lib/auth/current-user';
 import { startPreflight } from '../../../preflight/actions';

@@ -1,5 +1,5 @@
-import { AccessCard } from '@/components/cluster/access-card';
-import { MaintenanceTab } from '@/components/cluster/maintenance-tab';
+import { MaintenanceTab } from '@/components/cluster/maintenance/maintenance-tab';
+import { AccessCard } from '@/components/cluster/overview/access-card';
 import { requireUser } from '@/lib/auth/current-user';
 import { allowed } from '@/lib/auth/permissions';
 import { rainbondLogin } from '@/lib/cluster/rainbond-login';
