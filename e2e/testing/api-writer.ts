@@ -49,12 +49,11 @@ export async function startWriting(file: string, node = 'node1', pauseMs = 500):
     write: (id) => post(`written-${run}-${id}`),
     async collect() {
       const there = await lab.kubectl(node, `get configmaps -l written=${run} -o name`);
-      // Delete in one request: kubectl would delete only five objects per second.
-      await lab.kubectl(
-        node,
-        `delete --raw '/api/v1/namespaces/default/configmaps?labelSelector=written=${run}' > /dev/null`,
-      );
-      return (there.match(/\d+$/gm) ?? []).map(Number);
+      const ids = (there.match(/\d+$/gm) ?? []).map(Number);
+      // kubectl would delete only five objects per second, and one request for all can exceed the server's timeout.
+      const batch = `/api/v1/namespaces/default/configmaps?labelSelector=written=${run}&limit=200`;
+      for (let left = ids.length; left > 0; left -= 200) await lab.kubectl(node, `delete --raw '${batch}' > /dev/null`);
+      return ids;
     },
   });
 }
