@@ -140,7 +140,7 @@ test('errors include the actual value, the expected value and a remedy', async (
   expect((await call('POST /plans', '{"name"')).body.error).toBe('body-not-json');
   expect((await call('POST /plans', [])).body.message).toContain('{"name": "prod"}');
   expect((await call('POST /plans', { nmae: 'x' })).body.message).toBe(
-    'Unknown fields: nmae. Valid fields: name, template, answers.',
+    'Unknown fields: nmae. Valid fields: name, template, rainbond, exampleRacks, answers.',
   );
   expect(await call('GET /runs?limit=many')).toMatchObject({
     status: 400,

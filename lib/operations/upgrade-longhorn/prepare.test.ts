@@ -82,9 +82,9 @@ async function prepared(change: object = {}, form: object = {}) {
   const lines = ((await result.sections?.()) ?? []).flatMap((section) => [section.title, ...section.lines]);
   const { why } = result;
   if (why && why.code !== 'bundle-lacks-image') lines.push({ text: `refused.${why.code}`, values: why.values });
-  for (const { markup } of translators)
+  for (const { rich } of translators)
     for (const { text, values } of lines)
-      Reflect.apply(markup, null, [`operations.upgrade-longhorn.${text}`, { ...values, mono: String, strong: String }]);
+      Reflect.apply(rich, null, [`operations.upgrade-longhorn.${text}`, { ...values, mono: String, strong: String }]);
   return { ...result, code: result.refused ? why?.code : null, texts: lines.map(({ text }) => text) };
 }
 
