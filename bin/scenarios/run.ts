@@ -35,7 +35,7 @@ export type Runner = {
 
 /** The specs that call `bundleWithRainbond`, directly or through `templateCluster`. */
 const takesRealRainbond =
-  /\/(smoke|template|bad-month|real-rainbond|console-from-docker|disaster-recovery|drill|external-services|mysql-migration|rainbond-on-longhorn|rainbond-on-nfs|your-hosts|tutorial)\.lab\./;
+  /\/(smoke|template|bad-month|real-rainbond|console-from-docker|disaster-recovery|drill|external-services|mysql-migration|rainbond-on-longhorn|rainbond-on-nfs|rainbond-templates|your-hosts|tutorial)\.lab\./;
 
 /** Runs one scenario, and records it only if it passed. */
 export async function runScenario(

@@ -43,7 +43,10 @@ test('imported and skipped addresses match the addresses in the table', () => {
       if (!imported) return;
       accepted += 1;
       const used = imported.plan.hosts.flatMap((host) => [host.address, host.internalAddress]);
-      const listed = imported.notCarriedOver.flatMap(({ value }) => found(value));
+      // A skipped host without a name is listed under its address.
+      const listed = imported.notCarriedOver.flatMap(({ path, value, reason }) =>
+        found(reason === 'otherPurpose' ? value || path : value),
+      );
       expect(new Set([...used, ...listed].filter(Boolean))).toEqual(new Set(found(text)));
     }),
     { seed: 54, numRuns: 150 },

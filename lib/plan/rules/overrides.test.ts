@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import { goldenInput } from '@/lib/runbook/testing';
 import { modelOf } from '@/lib/plan/availability/model';
 import { reviewChartValues } from '@/lib/plan/overrides/chart-values';
 import { type Fields, isFields } from '@/lib/plan/overrides/override-keys';
@@ -194,8 +195,18 @@ describe('plan.overrides.mirrors', () => {
   });
 });
 
+test('a replica count in the chart values changes the registry’s model like the plan setting', () => {
+  function modelWith(settings: Fields) {
+    const plan = structuredClone(goldenInput('first-template').plan);
+    Object.assign(plan.rainbond, settings);
+    return modelOf(plan);
+  }
+  const overridden = modelWith({ values: 'Cluster: {replicas: 1}' });
+  expect(overridden).not.toEqual(modelWith({}));
+  expect(overridden).toEqual(modelWith({ replicas: 1 }));
+});
+
 test.each<[Fields, (plan: Plan) => unknown]>([
-  [{ replicas: 1 }, (plan) => Object.assign(plan.rainbond, { replicas: 1 })],
   [
     { regionDatabase: { enable: false }, uiDatabase: null },
     (plan) => Object.assign(plan, { database: { kind: 'built-in' } }),
