@@ -270,11 +270,13 @@ test('updates the page and records an event when the cluster changes', async () 
   fake.shut.add(7070);
   await expect(capability('rainbond-console')).toContainText('Down', { timeout: 12_000 });
   await expect(capability('application-entry')).toContainText('no response on 7070');
+  // The console's port alone counts as the console's problem.
+  fake.shut.add(443);
   await expect(capability('application-entry')).toContainText('redundancy is reduced');
   await expect(capability('kubernetes-api')).toContainText(/survives the loss of any 1 host$/);
   await saveScreenshot(page, 'cluster-degraded-en-light');
   await expect(page.getByRole('list', { name: 'Recent events' })).toContainText('Rainbond console: down');
-  fake.shut.delete(7070);
+  fake.shut.clear();
   await expect(capability('rainbond-console')).toContainText('Up');
 });
 
