@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { goldenInput } from '@/lib/runbook/testing';
 import { modelOf } from '@/lib/plan/availability/model';
 import { reviewChartValues } from '@/lib/plan/overrides/chart-values';
 import { type Fields, isFields } from '@/lib/plan/overrides/override-keys';
@@ -10,6 +9,7 @@ import type { Plan } from '@/lib/plan/schema';
 import { mergedValues } from '@/lib/runbook/overridden-file';
 import { chartValues } from '@/lib/runbook/rainbond/chart/values';
 import { everyTarget } from '@/lib/runbook/rainbond/testing';
+import { goldenInput } from '@/lib/runbook/testing';
 import {
   planOverridesConflict,
   planOverridesMirrors,
